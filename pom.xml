@@ -29,7 +29,9 @@
     <module>ops/cluster</module>
     <module>ops/admin</module>
     <module>ops/certification</module>
+    <module>ops/setup</module>
     <module>ops/node</module>
+    <module>ops/packaging</module>
   </modules>
 
   <properties>
@@ -47,12 +49,14 @@
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <helm-java.version>0.0.21</helm-java.version>
     <htmx.version>2.0.10</htmx.version>
     <javalin.version>7.2.3</javalin.version>
     <jetty.version>12.1.12</jetty.version>
     <jte.version>3.2.3</jte.version>
     <junit.version>6.1.3</junit.version>
     <ldapsdk.version>7.0.5</ldapsdk.version>
+    <kubernetes-api.version>27.0.1</kubernetes-api.version>
     <kryo.version>5.6.2</kryo.version>
     <logback.version>1.5.18</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -140,6 +144,16 @@
       <dependency>
         <groupId>io.craton.hsm</groupId>
         <artifactId>ops-certification</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-setup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-node</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -251,6 +265,21 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bcprov.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bcprov.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.marcnuri.helm-java</groupId>
+        <artifactId>helm-java</artifactId>
+        <version>${helm-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubernetes</groupId>
+        <artifactId>client-java-api</artifactId>
+        <version>${kubernetes-api.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

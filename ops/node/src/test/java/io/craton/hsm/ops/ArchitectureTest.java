@@ -91,6 +91,7 @@ class ArchitectureTest {
             CLUSTER);
     private static final Module CERTIFICATION =
             new Module("ops/certification", "ops.cert..", CORE, CRYPTO, AUTH, AUDIT, CLI, CLUSTER);
+    private static final Module SETUP = new Module("ops/setup", "ops.setup..", CORE, AUDIT, CLI);
     private static final Module NODE = new Module(
             "ops/node",
             "ops ops.node.. ops.status.. ops.hardening..",
@@ -106,7 +107,7 @@ class ArchitectureTest {
             ADMIN);
 
     static List<Module> modules() {
-        return List.of(CORE, RAFT, CRYPTO, ACTORS, GATEWAY, AUTH, AUDIT, CLI, CLUSTER, ADMIN, CERTIFICATION, NODE);
+        return List.of(CORE, RAFT, CRYPTO, ACTORS, GATEWAY, AUTH, AUDIT, CLI, CLUSTER, ADMIN, CERTIFICATION, SETUP, NODE);
     }
 
     private static JavaClasses classes;
