@@ -7,11 +7,11 @@ is_jdk_25() {
 
 # Prints the home of a JDK 25. Searches JAVA_HOME, then PATH, then common locations. Prints an error if there is none.
 find_jdk_25() {
-    local candidate on_path
+    local candidate on_path user=${HOME:-/nonexistent}
     on_path=$(command -v java || true)
     [ -z "$on_path" ] || on_path=$(dirname "$(dirname "$(readlink -f "$on_path")")")
     for candidate in "${JAVA_HOME:-}" "$on_path" /usr/lib/jvm/* /opt/* /opt/java/* /usr/local/* /usr/local/lib/jvm/* \
-        "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* "$HOME"/.local/share/jdks/* "$HOME"/.asdf/installs/java/*; do
+        "$user"/.sdkman/candidates/java/* "$user"/.jdks/* "$user"/.local/share/jdks/* "$user"/.asdf/installs/java/*; do
         if [ -n "$candidate" ] && is_jdk_25 "$candidate"; then
             printf '%s\n' "$candidate"
             return 0

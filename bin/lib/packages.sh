@@ -8,6 +8,11 @@ missing_packages() {
         case $name in
             maven) command -v mvn >/dev/null || echo "maven mvn" ;;
             gcc) command -v gcc >/dev/null || echo "gcc gcc" ;;
+            dpkg) command -v dpkg-deb >/dev/null || echo "dpkg dpkg-deb" ;;
+            mmdebstrap) command -v mmdebstrap >/dev/null || echo "mmdebstrap mmdebstrap" ;;
+            lintian) command -v lintian >/dev/null || echo "lintian lintian" ;;
+            systemd) command -v systemd-analyze >/dev/null || echo "systemd systemd-analyze" ;;
+            gpg) command -v gpg >/dev/null || echo "gpg gpg" ;;
             make) command -v make >/dev/null || echo "make make" ;;
             libc6-dev) [ -e /usr/include/stdio.h ] || echo "libc6-dev the C library's headers" ;;
             libssl-dev) ls /usr/lib/*/libssl.a >/dev/null 2>&1 || echo "libssl-dev OpenSSL's archives and headers" ;;

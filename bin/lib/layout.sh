@@ -1,0 +1,80 @@
+# Where the programs are in the source tree, and how they are built when their sources are newer. Sourced by java.sh.
+# The node package has ops/packaging/node/layout.sh in its place.
+
+# The last file that every build writes, so any newer source has not been built.
+class_path_file=$repo/ops/node/target/classpath
+aot_cache=$repo/ops/node/target/node.aot
+admin_aot_cache=$repo/ops/cli/target/admin.aot
+
+jvm_arguments=$repo/ops/packaging/jvm
+backends_directory=$repo/crypto-backend/target/backends
+
+java_home() {
+    find_jdk_25
+}
+
+# The first source file that is newer than the build, if any.
+newer_source() {
+    find "$repo" \( -name target -o -name .git -o -name .craton -o -path '*/src/test' -o -path "$repo/docs" \) -prune -o \
+        -type f \( -name pom.xml -o -path '*/src/main/*' \) -newer "$class_path_file" -print -quit
+}
+
+is_built() {
+    [ -s "$class_path_file" ] && [ -e "$module" ]
+}
+
+require_build() {
+    [ -s "$class_path_file" ] || die "nothing is built yet: run bin/craton up"
+}
+
+# Does nothing when the build is up to date or CRATON_NO_BUILD is set (a packaged installation, or a test of a finished build).
+build_if_stale() {
+    if [ -n "${CRATON_NO_BUILD:-}" ]; then
+        require_build
+        return 0
+    fi
+    build_sources
+    [ ! "$aot_cache" -nt "$class_path_file" ] || return 0
+    find_java
+    lock_build
+    [ "$aot_cache" -nt "$class_path_file" ] || train_aot_cache
+    exec 8<&-
+}
+
+lock_build() {
+    exec 8<"$repo/pom.xml"
+    flock -w 1200 8 || die "another build of $repo has been running for 20 minutes"
+}
+
+# Runs Maven, unless the build is up to date.
+build_sources() {
+    ! is_built || [ -n "$(newer_source)" ] || return 0
+    find_java
+    require_packages maven gcc libc6-dev libssl-dev || exit 1
+    lock_build
+    # Another process may have built it in the meantime.
+    if ! is_built || [ -n "$(newer_source)" ]; then
+        echo "Building (the first time takes some minutes)..." >&2
+        local log
+        log=$(mktemp)
+        if ! (cd "$repo" && mvn -q -B -T 2 -Dmaven.test.skip=true -Dcompiler.checks=-Xdiags:compact package) >"$log" 2>&1 8<&-; then
+            grep -E '^\[ERROR\]' "$log" | head -n 20 >&2 || tail -n 20 "$log" >&2
+            die "the build failed; the whole output is in $log"
+        fi
+        rm -f "$log"
+        # These integrity tags belong to the previous build.
+        find "$repo"/*/target "$repo"/ops/*/target -name '*.hmac' -delete
+    fi
+    [ -e "$module" ] || die "$module was not built"
+    exec 8<&-
+}
+
+# Prints the class path of the program in ops/$1 of this source tree, or of the tree $2: its own jar and exactly the jars
+# it was built with. picocli comes first among them, because its classes are too old for the start-up cache and every jar
+# before it would be searched for them.
+class_path() {
+    local target=${2:-$repo}/ops/$1/target jars
+    # [!s] excludes the jar of tests.
+    jars=("$target"/ops-"$1"-*[!s].jar "$target"/lib/picocli-*.jar)
+    echo "${jars[0]}:${jars[1]}:$(sed "s|lib/|$target/lib/|g" "$target/classpath")"
+}

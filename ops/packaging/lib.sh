@@ -1,0 +1,201 @@
+# shellcheck shell=bash
+# Functions for the build.sh of each part. Sourced by bin/package, which also sets:
+#
+#   repo, packaging   the source tree, and this directory
+#   build_tree        the source tree with the compiled programs; normally the same as repo
+#   output            where finished files go
+#   work              an empty directory of the current part, deleted afterwards
+#   cache             a directory that is kept between runs
+#   version           such as 1.2.0 or 1.3.0-SNAPSHOT; for the names of tarballs and images
+#   debian_version    the same in a form that dpkg orders correctly
+#   fast              not empty if the files are for a test, and need no compression
+#   SOURCE_DATE_EPOCH the time of every file in a package
+
+readonly MAINTAINER="Craton HSM maintainers <maintainers@craton-hsm.example>"
+
+progress() {
+    echo "$*" >&2
+}
+
+# Prints the lines of file $1 that are neither comments nor empty.
+without_comments() {
+    sed -e '/^#/d' -e '/^$/d' "$1"
+}
+
+# The Debian name of this machine's architecture, which is also that of the Java runtime.
+host_architecture() {
+    case $(uname -m) in
+        x86_64) echo amd64 ;;
+        aarch64) echo arm64 ;;
+        *) die "packages cannot be built on $(uname -m)" ;;
+    esac
+}
+
+# Prints the path of the cache entry named $1. If it is missing, "${@:2} DIRECTORY" creates it first. The name must
+# change whenever the content would.
+cached() {
+    local entry=$cache/$1
+    shift
+    mkdir -p "$cache"
+    (
+        flock -w 1200 7 || die "another bin/package has been creating $entry for 20 minutes"
+        [ ! -e "$entry" ] || exit 0
+        rm -rf "$entry.new"
+        "$@" "$entry.new" >&2
+        mv "$entry.new" "$entry"
+    ) 7>"$entry.lock"
+    echo "$entry"
+}
+
+# ---- staging ----
+
+# Creates the directory $1 with a Java runtime that consists of the modules listed in file $2.
+stage_runtime() {
+    local modules key runtime
+    find_java
+    modules=$(without_comments "$2" | sort | paste -sd ,)
+    key=$({ echo "$modules"; cat "$JAVA_HOME/release"; declare -f link_runtime; } | sha256sum | cut -c 1-16)
+    runtime=$(cached "runtime-$key" link_runtime "$modules")
+    mkdir -p "$(dirname "$1")"
+    cp -R "$runtime" "$1"
+}
+
+link_runtime() {
+    local modules=$1 runtime=$2
+    progress "Linking a Java runtime..."
+    "$JAVA_HOME/bin/jlink" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 --add-modules "$modules" --no-header-files \
+        --no-man-pages --output "$runtime"
+    # Libraries use java.beans, but nothing draws or plays sound. These files would need X11 and ALSA.
+    rm -f "$runtime"/lib/lib{awt,awt_headless,awt_xawt,fontmanager,freetype,javajpeg,jawt,jsound,lcms,mlib_image,splashscreen}.so
+    # The archive of the JDK's own classes saves every command a third of a second.
+    "$runtime/bin/java" -Xshare:dump -Xmx128m -XX:+UseG1GC >/dev/null
+    chmod -R u+w "$runtime"
+    find "$runtime/lib" -name '*.so' -exec chmod 644 {} +
+}
+
+# Prints the class path of the program in ops/$1, with its jars in directory $2.
+staged_class_path() {
+    class_path "$1" "$build_tree" | tr : '\n' | awk -F / -v directory="$2" '!seen[$NF]++ { print directory "/" $NF }' | paste -sd :
+}
+
+# Copies the jars of the program in ops/$1 to $2/lib, and writes its class path, relative to $2, to $2/$1.classpath.
+# Several programs can share one directory.
+stage_program() {
+    local jars
+    mapfile -t jars < <(class_path "$1" "$build_tree" | tr : '\n' | sort -u)
+    mkdir -p "$2/lib"
+    install -m 644 -t "$2/lib" "${jars[@]}"
+    staged_class_path "$1" lib >"$2/$1.classpath"
+}
+
+# Copies the argument files of the JVM to $1/jvm.
+stage_jvm_arguments() {
+    install -D -m 644 -t "$1/jvm" "$packaging"/jvm/*.args
+}
+
+# Creates what a node needs to run in directory $1: runtime/, lib/, backends/, jvm/ and node.classpath, the same for the
+# setup program, and the integrity files.
+stage_node_programs() {
+    local backend
+    stage_runtime "$1/runtime" "$packaging/node/runtime.modules"
+    stage_program node "$1"
+    # The build of an earlier version (--build) may have no setup program.
+    [ ! -d "$build_tree/ops/setup" ] || stage_program setup "$1"
+    stage_jvm_arguments "$1"
+    for backend in "$build_tree"/crypto-backend/target/backends/*/; do
+        install -D -m 644 -t "$1/backends/$(basename "$backend")" "$backend/provider.jar"
+    done
+    write_integrity_files "$1"/lib/*.jar "$1"/backends/*/provider.jar
+}
+
+# Writes FILE.hmac next to each of the given files. Call it after the last change to them, such as strip.
+write_integrity_files() {
+    "$repo/bin/craton-integrity" "$@" >/dev/null
+}
+
+# Compresses the manual page $1, such as craton-hsm.8, into the manual directory $2, such as ROOT/usr/share/man.
+stage_manual_page() {
+    local directory=$2/man${1##*.}
+    mkdir -p "$directory"
+    gzip -9n <"$1" >"$directory/$(basename "$1").gz"
+}
+
+# Removes what depends on the time and the umask of the build from the tree $1.
+normalise_tree() {
+    chmod -R u+w,go-w,a+rX,ug-s "$1"
+    find "$1" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
+}
+
+# ---- archives ----
+
+# Builds $output/PACKAGE_VERSION_ARCHITECTURE.deb from the tree $1, for the Debian architecture $3. Directory $2 has:
+#
+#   control             without Version, Architecture, Maintainer and Installed-Size
+#   preinst, postinst, prerm, postrm, config, templates, triggers, lintian-overrides   each optional
+#
+# Every file in etc/ becomes a conffile. Everything belongs to root and is readable by all.
+make_deb() {
+    local root=$1 sources=$2 architecture=$3 package file compression=(-Zgzip -z6)
+    require_packages dpkg || exit 1
+    package=$(sed -n 's/^Package: //p' "$sources/control")
+    file=$output/${package}_${debian_version}_$architecture.deb
+    stage_debian_documents "$root" "$sources" "$package"
+    write_control_files "$root" "$sources" "$architecture"
+    normalise_tree "$root"
+    [ -z "$fast" ] || compression=(-Znone)
+    dpkg-deb --root-owner-group "${compression[@]}" --build "$root" "$file.new" >/dev/null
+    publish "$file"
+}
+
+stage_debian_documents() {
+    local root=$1 sources=$2 package=$3 documents=$1/usr/share/doc/$3
+    install -D -m 644 "$packaging/copyright" "$documents/copyright"
+    gzip -9n >"$documents/changelog.gz" <<EOF
+$package ($debian_version) stable; urgency=medium
+
+  * Craton HSM $version. CHANGELOG.md in the source tree lists the changes.
+
+ -- $MAINTAINER  $(date -u -R -d "@$SOURCE_DATE_EPOCH")
+EOF
+    [ ! -e "$sources/lintian-overrides" ] ||
+        install -D -m 644 "$sources/lintian-overrides" "$root/usr/share/lintian/overrides/$package"
+}
+
+write_control_files() {
+    local root=$1 sources=$2 architecture=$3 control=$1/DEBIAN name kibibytes
+    rm -rf "$control"
+    # Not du, whose result depends on the file system.
+    kibibytes=$(find "$root" -printf '%y %s\n' | awk '{ sum += $1 == "f" ? int(($2 + 1023) / 1024) : 1 } END { print sum }')
+    mkdir "$control"
+    sed -e "s/@VERSION@/$debian_version/g" \
+        -e "/^Package: /a Version: $debian_version\nArchitecture: $architecture\nMaintainer: $MAINTAINER\nInstalled-Size: $kibibytes" \
+        "$sources/control" >"$control/control"
+    for name in preinst postinst prerm postrm config; do
+        [ ! -e "$sources/$name" ] || install -m 755 "$sources/$name" "$control"
+    done
+    for name in templates triggers; do
+        [ ! -e "$sources/$name" ] || install -m 644 "$sources/$name" "$control"
+    done
+    if [ -d "$root/etc" ] && [ -n "$(find "$root/etc" -type f)" ]; then
+        find "$root/etc" -type f -printf '/etc/%P\n' | sort >"$control/conffiles"
+    fi
+    (cd "$root" && find . \( -path ./DEBIAN -o -path ./etc \) -prune -o -type f -printf '%P\0' | sort -z | xargs -0 -r md5sum) >"$control/md5sums"
+}
+
+# Builds $output/NAME.tar.gz from the directory $1, whose name is NAME and becomes the top directory of the archive.
+make_tarball() {
+    local name level=-6
+    name=$(basename "$1")
+    install -m 644 "$repo/LICENSE" "$1/LICENSE"
+    normalise_tree "$1"
+    [ -z "$fast" ] || level=-1
+    tar -C "$(dirname "$1")" --format=gnu --sort=name --owner=0 --group=0 --numeric-owner -cf - "$name" |
+        gzip -n "$level" >"$output/$name.tar.gz.new"
+    publish "$output/$name.tar.gz"
+}
+
+# Moves the finished file $1.new to $1, and prints its path.
+publish() {
+    mv "$1.new" "$1"
+    echo "$1"
+}
