@@ -16,6 +16,13 @@ missing_packages() {
             make) command -v make >/dev/null || echo "make make" ;;
             libc6-dev) [ -e /usr/include/stdio.h ] || echo "libc6-dev the C library's headers" ;;
             libssl-dev) ls /usr/lib/*/libssl.a >/dev/null 2>&1 || echo "libssl-dev OpenSSL's archives and headers" ;;
+            gcc-aarch64-linux-gnu) command -v aarch64-linux-gnu-gcc >/dev/null || echo "gcc-aarch64-linux-gnu a compiler for arm64" ;;
+            libc6-dev-arm64-cross) [ -e /usr/aarch64-linux-gnu/include/stdio.h ] || echo "libc6-dev-arm64-cross the C library for arm64" ;;
+            qemu-user-static) command -v qemu-aarch64-static >/dev/null || echo "qemu-user-static an emulator for arm64" ;;
+            musl-tools) command -v musl-gcc >/dev/null || echo "musl-tools musl-gcc" ;;
+            dpkg-dev) command -v dpkg-source >/dev/null || echo "dpkg-dev dpkg-source" ;;
+            wpasupplicant) [ -x /usr/sbin/wpa_supplicant ] || echo "wpasupplicant wpa_supplicant" ;;
+            hostapd) [ -x /usr/sbin/hostapd ] || echo "hostapd hostapd" ;;
             libgnutls28-dev) [ -e /usr/include/gnutls/gnutls.h ] || echo "libgnutls28-dev the headers of GnuTLS" ;;
             openssl) command -v openssl >/dev/null || echo "openssl openssl" ;;
             curl) command -v curl >/dev/null || echo "curl curl" ;;

@@ -1,6 +1,7 @@
 # Builds libcraton_hsm.so and craton-token. Needs gcc, make, and the static archives of OpenSSL 3 (Debian: libssl-dev).
 #   make -f Makefile OUT=... GENERATED=...      all | the name of a test program or library below
-# Each test builds what it needs when it runs.
+# Each test builds what it needs when it runs. For another platform, set CC, and OPENSSL to a directory with its include/
+# and lib/.
 #
 #   core/       initialisation, slots, sessions, login, asynchronous calls, random numbers
 #   object/     objects, attributes and searches
@@ -17,6 +18,7 @@ GENERATED ?= $(abspath $(SRC)/../../../target/generated-native)
 TESTS := $(abspath $(SRC)/../../test/native)
 
 CC := gcc
+OPENSSL :=
 WARNINGS := -Wall -Wextra -Wpedantic -Werror -Wshadow -Wstrict-prototypes -Wmissing-prototypes
 CFLAGS := -std=c11 -D_GNU_SOURCE -O2 -g -fPIC -fvisibility=hidden -fstack-protector-strong -D_FORTIFY_SOURCE=2 \
     -ffile-prefix-map=$(abspath $(SRC)/../../..)=. $(WARNINGS) -MMD -MP
@@ -28,6 +30,10 @@ LDFLAGS := -shared -Wl,-Bsymbolic -Wl,-z,nodelete -Wl,-z,relro -Wl,-z,now -Wl,--
 LIBRARY := $(filter-out tool/%,$(patsubst $(SRC)/%.c,%,$(sort $(wildcard $(SRC)/*/*.c)))) wire_messages function_lists
 # Linked statically and hidden, so that it cannot clash with the application's own OpenSSL.
 TLS := -Wl,--exclude-libs,ALL -l:libssl.a -l:libcrypto.a
+ifdef OPENSSL
+CFLAGS += -isystem $(OPENSSL)/include -ffile-prefix-map=$(OPENSSL)=openssl
+LDFLAGS += -L$(OPENSSL)/lib
+endif
 OBJECTS := $(LIBRARY:%=$(OUT)/obj/%.o)
 
 # Delete the partial output of a failed recipe.

@@ -65,7 +65,8 @@ CK_RV C_GetInfo(CK_INFO *info) {
         /* Reports the highest supported interface version. */
         *info = (CK_INFO){.cryptokiVersion = {3, 2}, .libraryVersion = {0, 1}};
         ch_pad(info->manufacturerID, sizeof info->manufacturerID, ch_bytes_of("Craton", 6));
-        ch_pad(info->libraryDescription, sizeof info->libraryDescription, ch_bytes_of("Craton HSM", 10));
+        const char *description = library->config.is_absent ? "Craton HSM (not configured)" : "Craton HSM";
+        ch_pad(info->libraryDescription, sizeof info->libraryDescription, ch_bytes_of(description, strlen(description)));
         rv = CKR_OK;
     }
     ch_leave(library);

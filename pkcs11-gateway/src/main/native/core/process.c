@@ -217,9 +217,12 @@ static void close_inherited(const struct ch_process *process) {
     }
 }
 
-/* A child that cannot see the files (after a chroot, for example) relies on its parent's check. */
+/*
+ * A child that cannot see the files (after a chroot, for example) relies on its parent's check. Without a configuration
+ * the library offers no service, and must not delay the programs that p11-kit loads it into.
+ */
 static bool check_integrity(struct ch_library *library, const struct ch_library *parent) {
-    enum ch_integrity integrity = ch_integrity_check();
+    enum ch_integrity integrity = library->config.is_absent ? CH_UNCHECKED : ch_integrity_check();
     library->is_checked = integrity == CH_INTACT || (parent != NULL && parent->is_checked);
     return integrity != CH_CHANGED;
 }

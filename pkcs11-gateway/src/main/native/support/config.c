@@ -11,9 +11,10 @@
 
 #include "remote.h"
 
-#define SYSTEM_FILE "/etc/craton-hsm/client.conf"
 #define USER_FILE "/.config/craton-hsm/client.conf"
 #define MAX_LINE 1024
+
+static const char SYSTEM_FILE[] = "/etc/craton-hsm/client.conf";
 
 static char *trim(char *text) {
     while (isspace((unsigned char)*text)) {
@@ -214,6 +215,10 @@ void ch_config_load(struct ch_config *config, const struct ch_config *parent) {
     bool is_inheritable = parent != NULL && parent->nodes > 0;
     if (file == NULL && is_inheritable) {
         *config = *parent;
+        return;
+    }
+    if (file == NULL && errno == ENOENT && path == SYSTEM_FILE) {
+        config->is_absent = true;
         return;
     }
     if (file == NULL) {

@@ -19,6 +19,7 @@ enum ch_log_target { CH_LOG_NONE, CH_LOG_STDERR, CH_LOG_FILE };
 struct ch_config {
     char sockets[CH_MAX_NODES][CH_GATEWAY_BYTES]; /* paths of Unix sockets, and tls://host:port */
     unsigned nodes; /* 0 when there is no usable configuration */
+    bool is_absent; /* no file was named, and no default file exists */
     uint32_t connect_timeout_ms;
     uint32_t call_timeout_ms;    /* over all attempts of a call */
     uint32_t attempt_timeout_ms; /* per node, before another is tried */
@@ -33,10 +34,10 @@ struct ch_config {
 };
 
 /*
- * Reads $CRATON_HSM_CONFIG, ~/.config/craton-hsm/client.conf or /etc/craton-hsm/client.conf. A missing or invalid file
- * is reported on standard error, with file name and line, and leaves nodes at 0. A forked child that cannot use the
- * file (it has dropped privileges, or the file is being written) inherits the parent's configuration. parent is NULL
- * unless the process was forked.
+ * Reads $CRATON_HSM_CONFIG, ~/.config/craton-hsm/client.conf or /etc/craton-hsm/client.conf. An unusable file leaves
+ * nodes at 0. It is reported on standard error, with file name and line, unless it is_absent: p11-kit loads the library
+ * into programs whose users have never heard of it. A forked child that cannot use the file (it has dropped privileges,
+ * or the file is being written) inherits the parent's configuration. parent is NULL unless the process was forked.
  */
 void ch_config_load(struct ch_config *config, const struct ch_config *parent);
 

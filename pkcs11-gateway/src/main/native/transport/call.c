@@ -306,7 +306,7 @@ static CK_RV prepare(struct ch_attempt *attempt, struct ch_call *call, enum ch_e
     uint64_t budget = library->config.call_timeout_ms;
     *attempt = (struct ch_attempt){.call = call, .effort = effort, .pause = FIRST_PAUSE_MS, .max_probes = SLOW_FACTOR};
     if (library->config.nodes == 0) {
-        return CKR_DEVICE_REMOVED; /* the reason was printed by C_Initialize */
+        return CKR_DEVICE_REMOVED; /* no usable configuration */
     }
     if (!ch_finish_frame(&call->out)) {
         return CKR_ARGUMENTS_BAD; /* more than a frame can hold */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 
 #include "library.h"
 #include "log.h"
@@ -37,16 +38,32 @@ struct ch_secure_context {
     uint64_t checked;
 };
 
-static pthread_rwlock_t inside = PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
+#ifdef __GLIBC__
+#define WAIT_CLOCK CLOCK_MONOTONIC
+#define READ_LOCK(lock, until) pthread_rwlock_clockrdlock(lock, WAIT_CLOCK, until)
+#define WRITE_LOCK(lock, until) pthread_rwlock_clockwrlock(lock, WAIT_CLOCK, until)
+/* Otherwise glibc allocates memory when a thread first uses the variable. */
+#define THREAD_LOCAL _Thread_local __attribute__((tls_model("initial-exec")))
+#else
+/* musl's locks know only the wall clock, and its dlopen rejects the initial-exec model. */
+#define WAIT_CLOCK CLOCK_REALTIME
+#define READ_LOCK(lock, until) pthread_rwlock_timedrdlock(lock, until)
+#define WRITE_LOCK(lock, until) pthread_rwlock_timedwrlock(lock, until)
+#define THREAD_LOCAL _Thread_local
+#endif
+
+static pthread_rwlock_t inside = PTHREAD_RWLOCK_INITIALIZER;
+/* The number of forks that wait for the write lock. The lock itself prefers readers, which could starve them. */
+static atomic_uint waiting_forks;
 /* The thread that holds the write lock during a fork. */
 static _Atomic pthread_t forking;
-/* Whether this thread holds the read lock. The initial-exec TLS model avoids an allocation. */
-static _Thread_local bool shares __attribute__((tls_model("initial-exec")));
+/* Whether this thread holds the read lock. */
+static THREAD_LOCAL bool shares;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
 static struct timespec end_of_wait(void) {
     struct timespec until;
-    clock_gettime(CLOCK_MONOTONIC, &until);
+    clock_gettime(WAIT_CLOCK, &until);
     until.tv_nsec += FORK_WAIT_MS * 1000000L;
     until.tv_sec += until.tv_nsec / 1000000000L;
     until.tv_nsec %= 1000000000L;
@@ -59,9 +76,11 @@ static bool is_forking(void) {
 
 static void before_fork(void) {
     struct timespec until = end_of_wait();
-    if (pthread_rwlock_clockwrlock(&inside, CLOCK_MONOTONIC, &until) == 0) {
+    (void)atomic_fetch_add(&waiting_forks, 1);
+    if (WRITE_LOCK(&inside, &until) == 0) {
         atomic_store(&forking, pthread_self());
     }
+    (void)atomic_fetch_sub(&waiting_forks, 1);
 }
 
 static void in_parent(void) {
@@ -72,8 +91,9 @@ static void in_parent(void) {
 }
 
 static void in_child(void) {
-    static const pthread_rwlock_t unlocked = PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
+    static const pthread_rwlock_t unlocked = PTHREAD_RWLOCK_INITIALIZER;
     inside = unlocked;
+    atomic_store(&waiting_forks, 0);
     atomic_store(&forking, 0);
 }
 
@@ -84,11 +104,14 @@ static void start(void) {
 }
 
 static bool share(void) {
-    if (pthread_rwlock_tryrdlock(&inside) == 0) {
+    if (atomic_load(&waiting_forks) == 0 && pthread_rwlock_tryrdlock(&inside) == 0) {
         return true;
     }
     struct timespec until = end_of_wait();
-    return pthread_rwlock_clockrdlock(&inside, CLOCK_MONOTONIC, &until) == 0;
+    for (uint64_t end = ch_now() + FORK_WAIT_MS; atomic_load(&waiting_forks) != 0 && ch_now() < end;) {
+        (void)nanosleep(&(struct timespec){.tv_nsec = 1000000}, NULL);
+    }
+    return READ_LOCK(&inside, &until) == 0;
 }
 
 /* The wait is bounded, because the application's fork handlers may call the library or wait for a thread that does. */

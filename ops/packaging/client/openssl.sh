@@ -1,0 +1,100 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # the variables are shared with bin/package
+# Provides OpenSSL's headers and static archives for other platforms than the build machine's, from the Debian
+# repositories that this machine uses. Nothing is installed. Sourced by build.sh.
+
+# What a TLS 1.3 client with RSA, ECDSA or EdDSA certificates does not need. Asynchronous jobs, secure memory and
+# kernel TLS would also need functions or headers that musl lacks.
+readonly OPENSSL_OMITTED="afalgeng aria async autoload-config bf blake2 camellia cast cmac cmp cms comp ct des dgram dh
+    dsa dso dtls ec2m engine gost idea ktls legacy md4 mdc2 module multiblock nextprotoneg ocb ocsp psk rc2 rc4 rfc3779
+    rmd160 scrypt secure-memory seed shared siphash siv sm2 sm3 sm4 srp srtp ssl3 tests tls1 tls1_1 tls1_2 ts ui-console
+    whirlpool"
+
+# The Debian version of the OpenSSL that the ordinary build links.
+installed_openssl() {
+    dpkg-query --show --showformat '${Version}' "libssl-dev:$(host_architecture)"
+}
+
+# The Debian versions that this machine knows, newest first, without those that are older than the installed one.
+available_openssl() {
+    local candidate
+    for candidate in $(apt-cache show libssl-dev | sed -n 's/^Version: //p'); do
+        if dpkg --compare-versions "$candidate" ge "$(installed_openssl)"; then
+            echo "$candidate"
+        fi
+    done
+}
+
+newest_openssl() {
+    available_openssl | sed -n 1p
+}
+
+# The library contains OpenSSL, so it gets security updates only by being built with them. $2 says how.
+warn_if_outdated() {
+    [ "$1" = "$(newest_openssl)" ] || progress "warning: the library contains OpenSSL $1, but $(newest_openssl) exists ($2)"
+}
+
+# Prints the directory with include/, lib/ and the file "version" that function $1 creates, and calls it if necessary.
+# Compiling takes minutes, so the result is kept where cleaning the source tree does not delete it.
+cached_openssl() {
+    local cache=${CRATON_PACKAGE_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm} recipe directory
+    recipe=$({ declare -f "$1"; echo "$OPENSSL_OMITTED"; gcc -dumpfullversion; } | sha256sum | cut -c 1-12)
+    directory=$(cached "$1-$(newest_openssl)-$recipe" "$1")
+    warn_if_outdated "$(cat "$directory/version")" "delete $directory to try again"
+    echo "$directory"
+}
+
+# Downloads the newest available version of package $3 to $work/apt with "apt-get ${@:4}", and prints the version. Uses
+# package lists of its own, for the entry type $1 and the architecture $2.
+download_openssl() {
+    local type=$1 architecture=$2 package=$3 apt=$work/apt options candidate
+    shift 3
+    rm -rf "$apt"
+    mkdir -p "$apt/lists/partial" "$apt/cache"
+    # shellcheck disable=SC2016 # apt expands these
+    apt-get indextargets --format '$(REPO_URI) $(RELEASE) $(COMPONENT)' 'Origin: Debian' 'Identifier: Packages' 'Component: main' |
+        sort -u | sed "s|^|$type [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] |" >"$apt/sources.list"
+    [ -s "$apt/sources.list" ] || die "this part needs a Debian machine with package lists (run apt-get update)"
+    options=(-qq -o "Dir::Etc::SourceList=$apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$apt/lists"
+        -o Dir::State::Status=/dev/null -o "Dir::Cache=$apt/cache" -o "APT::Architecture=$architecture"
+        -o "APT::Architectures=$architecture" -o Acquire::Languages=none -o "APT::Sandbox::User=$(id -un)")
+    timeout 600 apt-get "${options[@]}" update >&2
+    for candidate in $(available_openssl); do
+        if (cd "$apt" && timeout 600 apt-get "${options[@]}" "$@" "$package=$candidate" >&2); then
+            echo "$candidate"
+            return
+        fi
+    done
+    die "cannot download $package for $architecture (run apt-get update and try again)"
+}
+
+# Unpacks libssl-dev for arm64 into directory $1.
+openssl_arm64() {
+    local unpacked=$work/libssl-dev
+    progress "Downloading OpenSSL for arm64..."
+    mkdir "$1"
+    download_openssl deb arm64 libssl-dev download >"$1/version"
+    dpkg-deb --extract "$work"/apt/libssl-dev_*.deb "$unpacked"
+    install -D -m 644 -t "$1/include/openssl" "$unpacked"/usr/include/{,aarch64-linux-gnu/}openssl/*.h
+    install -D -m 644 -t "$1/lib" "$unpacked"/usr/lib/aarch64-linux-gnu/lib{ssl,crypto}.a
+}
+
+# Compiles Debian's OpenSSL source package for musl into directory $1.
+openssl_musl() {
+    local source=$work/openssl omitted
+    progress "Compiling OpenSSL for musl. This takes a few minutes, once..."
+    mkdir "$1"
+    download_openssl deb-src amd64 openssl source --download-only >"$1/version"
+    dpkg-source --no-check --extract "$work/apt/openssl_$(cat "$1/version").dsc" "$source" >/dev/null # apt has verified the files
+    read -r -d '' -a omitted <<<"$OPENSSL_OMITTED" || true
+    (
+        cd "$source" || exit 1
+        # OpenSSL records the time of its build, which must not depend on the commit that filled the cache.
+        SOURCE_DATE_EPOCH=$(dpkg-parsechangelog --show-field Timestamp)
+        CC=musl-gcc CFLAGS="-O2 -fPIC -fstack-protector-strong" perl Configure linux-x86_64 --prefix=/usr \
+            --openssldir=/etc/ssl "${omitted[@]/#/no-}"
+        nice make -s build_generated
+        nice make -s -j "$(nproc)" libssl.a libcrypto.a
+    ) >/dev/null
+    install -D -m 644 -t "$1/include/openssl" "$source"/include/openssl/*.h
+    install -D -m 644 -t "$1/lib" "$source"/lib{ssl,crypto}.a
+}
