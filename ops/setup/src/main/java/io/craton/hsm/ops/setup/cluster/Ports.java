@@ -1,0 +1,41 @@
+package io.craton.hsm.ops.setup.cluster;
+
+/** The TCP ports of a node, which follow each other from {@code first}. Not all of them are enabled. */
+public record Ports(int first) {
+    /** The ports of a node that has a machine to itself. */
+    public static final Ports STANDARD = new Ports(7101);
+
+    static final int COUNT = 8;
+
+    public int raft() {
+        return first;
+    }
+
+    public int actor() {
+        return first + 1;
+    }
+
+    public int admin() {
+        return first + 2;
+    }
+
+    public int console() {
+        return first + 3;
+    }
+
+    public int jmx() {
+        return first + 4;
+    }
+
+    public int gateway() {
+        return first + 5;
+    }
+
+    public int grpc() {
+        return first + 6;
+    }
+
+    public int health() {
+        return first + 7;
+    }
+}

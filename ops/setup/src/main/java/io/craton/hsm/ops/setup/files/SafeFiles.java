@@ -1,0 +1,160 @@
+package io.craton.hsm.ops.setup.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** File operations that are atomic and durable when they return. All failures are {@link SetupException}s. */
+public final class SafeFiles {
+    /** Enough for the records of 100,000 certificates. */
+    private static final int MAX_BYTES = 16 * 1024 * 1024;
+
+    private SafeFiles() {}
+
+    public static byte[] read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(MAX_BYTES + 1);
+            if (content.length > MAX_BYTES) {
+                throw new SetupException(file + " is larger than " + MAX_BYTES + " bytes");
+            }
+            return content;
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
+    }
+
+    public static String readText(Path file) {
+        return new String(read(file), UTF_8);
+    }
+
+    public static void write(Path file, String text, Access access) {
+        write(file, text.getBytes(UTF_8), access);
+    }
+
+    /** Creates or replaces a file. Only one process at a time may write the same file. */
+    public static void write(Path file, byte[] content, Access access) {
+        Path draft = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.deleteIfExists(draft);
+            try (FileChannel channel = FileChannel.open(
+                    draft,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(access.ofFile()))) {
+                ByteBuffer rest = ByteBuffer.wrap(content);
+                while (rest.hasRemaining()) {
+                    channel.write(rest);
+                }
+                apply(draft, access, access.ofFile());
+                channel.force(true);
+            }
+        } catch (IOException e) {
+            throw failure("write", file, e);
+        }
+        move(draft, file);
+    }
+
+    /** Renames a file or directory, replacing a file of that name. */
+    public static void move(Path from, Path to) {
+        try {
+            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            syncParent(to);
+        } catch (IOException e) {
+            throw failure("write", to, e);
+        }
+    }
+
+    /** Creates a directory, or sets the access to an existing one. Missing parents are public. */
+    public static void directory(Path directory, Access access) {
+        try {
+            if (!Files.isDirectory(directory)) {
+                if (!Files.isDirectory(parent(directory))) {
+                    directory(parent(directory), Access.PUBLIC);
+                }
+                Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(access.ofDirectory()));
+                syncParent(directory);
+            }
+            apply(directory, access, access.ofDirectory());
+        } catch (IOException e) {
+            throw failure("create", directory, e);
+        }
+    }
+
+    /** The entries of a directory, sorted; none if it does not exist. */
+    public static List<Path> list(Path directory) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw failure("read", directory, e);
+        }
+    }
+
+    /** Deletes a file, or a directory with its content, if it exists. Symbolic links are not followed. */
+    public static void delete(Path path) {
+        if (!Files.exists(path, NOFOLLOW_LINKS)) {
+            return;
+        }
+        try (Stream<Path> tree = Files.walk(path)) {
+            for (Path each : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+            syncParent(path);
+        } catch (IOException e) {
+            throw failure("delete", path, e);
+        }
+    }
+
+    /** Root writes into directories of the service user, who could replace an entry with a link at any time. */
+    private static void apply(Path path, Access access, Set<PosixFilePermission> permissions) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(path, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+        if (Files.isSymbolicLink(path)) {
+            return;
+        }
+        if (!view.readAttributes().permissions().equals(permissions)) {
+            view.setPermissions(permissions);
+        }
+        if (access.owner() != null) {
+            view.setOwner(access.owner());
+        }
+    }
+
+    private static void syncParent(Path path) throws IOException {
+        try (FileChannel directory = FileChannel.open(parent(path))) {
+            directory.force(true);
+        }
+    }
+
+    private static Path parent(Path path) {
+        return Objects.requireNonNull(path.toAbsolutePath().getParent());
+    }
+
+    static SetupException failure(String action, Path path, IOException cause) {
+        String reason = switch (cause) {
+            case AccessDeniedException _ -> "permission denied; run the command as root or as the owner of the files";
+            case NoSuchFileException _ -> "no such file or directory";
+            case FileSystemException e when e.getReason() != null -> e.getReason();
+            default -> cause.toString();
+        };
+        return new SetupException("cannot " + action + " " + path + ": " + reason, cause);
+    }
+}

@@ -1,0 +1,147 @@
+package io.craton.hsm.ops.setup.pki;
+
+import io.craton.hsm.ops.setup.files.SetupException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLNumber;
+import org.bouncycastle.asn1.x509.CRLReason;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.X509v2CRLBuilder;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+
+/** The key of a CA, which signs certificates and revocation lists (RFC 5280). Bouncy Castle only encodes them. */
+final class Signer {
+    /** Everything is valid from this long ago, so that a machine whose clock is behind accepts it. */
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+
+    private static final int SERIAL_BITS = 158;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final X509Certificate certificate;
+    private final PrivateKey key;
+
+    Signer(X509Certificate certificate, PrivateKey key) {
+        this.certificate = certificate;
+        this.key = key;
+    }
+
+    /** The certificate of a new CA that cannot have subordinate CAs. */
+    static X509Certificate selfSigned(String name, KeyPair keys, Instant now, Instant end) {
+        X500Name subject = new Subject(name, List.of()).encoded();
+        try {
+            X509v3CertificateBuilder builder = builder(subject, subject, keys.getPublic(), now, end)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            return Pem.certificate(builder.build(signer(keys.getPrivate())).getEncoded());
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new SetupException("cannot create the certificate of " + name + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A certificate for a TLS client. If it has {@code hosts}, it is also valid for a TLS server. */
+    X509Certificate issue(Subject subject, List<String> hosts, PublicKey publicKey, Instant now, Instant end) {
+        KeyPurposeId[] purposes = hosts.isEmpty()
+                ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
+                : new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+        try {
+            X509v3CertificateBuilder builder = builder(name(), subject.encoded(), publicKey, now, end)
+                    .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier())
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+            if (!hosts.isEmpty()) {
+                GeneralName[] names =
+                        hosts.stream().map(Signer::alternativeName).toArray(GeneralName[]::new);
+                builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+            }
+            return Pem.certificate(builder.build(signer(key)).getEncoded());
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new SetupException("cannot create the certificate of " + subject.name() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A list, in DER, of those of the {@code records} that are revoked. */
+    byte[] revocationList(List<Issued> records, BigInteger number, Instant now, Instant end) {
+        X509v2CRLBuilder builder = new X509v2CRLBuilder(name(), Date.from(now.minus(CLOCK_SKEW)));
+        builder.setNextUpdate(Date.from(end));
+        for (Issued each : records) {
+            Instant revoked = each.revoked();
+            if (revoked != null) {
+                builder.addCRLEntry(each.serial(), Date.from(revoked.minus(CLOCK_SKEW)), CRLReason.unspecified);
+            }
+        }
+        try {
+            return builder.addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier())
+                    .addExtension(Extension.cRLNumber, false, new CRLNumber(number))
+                    .build(signer(key))
+                    .getEncoded();
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new SetupException("cannot create a revocation list: " + e.getMessage(), e);
+        }
+    }
+
+    Instant expires() {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    private X500Name name() {
+        return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+    }
+
+    private AuthorityKeyIdentifier keyIdentifier() throws GeneralSecurityException {
+        byte[] extension = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        SubjectKeyIdentifier own = extension == null
+                ? new JcaX509ExtensionUtils().createSubjectKeyIdentifier(certificate.getPublicKey())
+                : SubjectKeyIdentifier.getInstance(
+                        ASN1OctetString.getInstance(extension).getOctets());
+        return new AuthorityKeyIdentifier(own.getKeyIdentifier());
+    }
+
+    private static X509v3CertificateBuilder builder(
+            X500Name issuer, X500Name subject, PublicKey publicKey, Instant now, Instant end)
+            throws IOException, GeneralSecurityException {
+        SubjectPublicKeyInfo encoded = SubjectPublicKeyInfo.getInstance(publicKey.getEncoded());
+        BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS);
+        return new X509v3CertificateBuilder(
+                        issuer, serial, Date.from(now.minus(CLOCK_SKEW)), Date.from(end), subject, encoded)
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(encoded));
+    }
+
+    private static GeneralName alternativeName(String host) {
+        return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
+    }
+
+    private static ContentSigner signer(PrivateKey key) throws OperatorCreationException {
+        return new JcaContentSignerBuilder(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA")
+                .build(key);
+    }
+}
