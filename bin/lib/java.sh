@@ -27,18 +27,23 @@ set_class_path() {
 
 # Runs the node program's "status" command. It starts faster with the cache of craton-admin, which requires that program's
 # class path as a prefix.
-ask_status() {
+status_program() {
     find_java
     # shellcheck disable=SC2046 # words on purpose
     CLASSPATH=$(class_path cli):$(class_path node) "$java" "${base_flags[@]}" "${short_command_flags[@]}" \
-        $(aot_flags "$admin_aot_cache" "") io.craton.hsm.ops.Main status --home "$home" "$@"
+        $(aot_flags "$admin_aot_cache" "") io.craton.hsm.ops.Main status "$@"
+}
+
+ask_status() {
+    status_program --home "$home" "$@"
 }
 
 # Runs a command that works on a stopped node's data.
 offline_program() {
     find_java
     set_class_path node
-    "$java" "${base_flags[@]}" "@$jvm_arguments/offline.args" io.craton.hsm.ops.Main "$@"
+    "$java" "${base_flags[@]}" "@$jvm_arguments/offline.args" ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"} \
+        io.craton.hsm.ops.Main "$@"
 }
 
 # Replaces this process with the main class $1 of craton-admin.
@@ -49,11 +54,19 @@ admin_program() {
     exec "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" $(aot_flags "$admin_aot_cache" "${ADMIN_AOT_CACHE_OUTPUT:-}") "$@"
 }
 
+# Runs a command that creates keys, certificates or configuration.
+setup_program() {
+    find_java
+    CLASSPATH=$(class_path setup) "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" \
+        "-Dcraton.installation=$repo" io.craton.hsm.ops.setup.SetupMain "$@"
+}
+
 # Sets the array "node_command" to the command that runs a node, without its arguments.
 prepare_node() {
     find_java
     set_class_path node
     # shellcheck disable=SC2046,SC2206 # words on purpose
-    node_command=("$java" "${base_flags[@]}" "${node_flags[@]}" $(aot_flags "$aot_cache" "${AOT_CACHE_OUTPUT:-}") ${CRATON_NODE_JAVA_OPTS:-}
+    node_command=("$java" "${base_flags[@]}" "${node_flags[@]}" ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"}
+        $(aot_flags "$aot_cache" "${AOT_CACHE_OUTPUT:-}") ${CRATON_NODE_JAVA_OPTS:-}
         "-Dcraton.backends-directory=$backends_directory" io.craton.hsm.ops.Main node)
 }

@@ -8,6 +8,12 @@ admin_aot_cache=$repo/ops/cli/target/admin.aot
 
 jvm_arguments=$repo/ops/packaging/jvm
 backends_directory=$repo/crypto-backend/target/backends
+module=$repo/pkcs11-gateway/target/native/libcraton_hsm.so
+token_tool=$repo/pkcs11-gateway/target/native/craton-token
+
+default_home() {
+    echo "$repo/.craton"
+}
 
 java_home() {
     find_jdk_25

@@ -1,12 +1,70 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # bin/package sets the variables
 # The node: a Debian package, and a tarball for other distributions. Sourced by bin/package.
+
+sources=$packaging/node
 
 build_node() {
     build_node_deb
+    build_node_tarball
 }
 
 build_node_deb() {
     local root=$work/deb
-    stage_node_programs "$root/usr/lib/craton-hsm"
-    make_deb "$root" "$packaging/node/debian" "$(host_architecture)"
+    stage_installation "$root/usr/lib/craton-hsm"
+    mkdir -p "$root/usr/bin"
+    ln -s ../lib/craton-hsm/bin/craton-hsm "$root/usr/bin/craton-hsm"
+    stage_units "$root/lib/systemd/system"
+    install -D -m 644 "$sources/systemd/sysusers.conf" "$root/usr/lib/sysusers.d/craton-hsm.conf"
+    stage_shared_files "$root/usr/share"
+    make_deb "$root" "$sources/debian" "$(host_architecture)"
+}
+
+build_node_tarball() {
+    local root
+    root=$work/craton-hsm-node-$version-linux-$(host_architecture)
+    stage_installation "$root"
+    stage_units "$root/systemd"
+    stage_shared_files "$root/share"
+    install -m 755 "$sources/install.sh" "$root"
+    make_tarball "$root"
+}
+
+# Creates the directory $1 with everything that the command craton-hsm needs. It works at any path.
+stage_installation() {
+    local root=$1
+    stage_node_programs "$root"
+    stage_program cli "$root"
+    stage_demo "$root"
+    install -m 755 -t "$root/bin" "$sources"/bin/*
+    install -D -m 644 -t "$root/systemd" "$sources/systemd/sysusers.conf"
+    echo "$version" >"$root/version"
+    # Covers everything that a start-up cache depends on. The JVM also compares the times of the jars.
+    (cd "$root" && echo "$SOURCE_DATE_EPOCH" | cat - lib/*.hmac ./*.classpath jvm/* runtime/release runtime/lib/modules) |
+        md5sum | cut -c 1-16 >"$root/build-id"
+}
+
+# The demo and the training of the start-up cache are bin/craton. They have their own copy of the client library, so that
+# they work without the client package.
+stage_demo() {
+    local root=$1 native=$build_tree/pkcs11-gateway/target/native
+    install -D -m 755 -t "$root/bin" "$repo"/bin/{craton,craton-admin}
+    install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
+    rm "$root"/bin/lib/bench-*.sh
+    install -m 644 -t "$root/bin/lib" "$sources/layout.sh"
+    install -D -s -m 755 -t "$root/demo" "$native/craton-token"
+    install -s -m 644 -t "$root/demo" "$native/libcraton_hsm.so"
+    write_integrity_files "$root/demo/libcraton_hsm.so"
+}
+
+# Both units come from one file. In the template, "@xNAME@" becomes "x%i"; in the plain unit it is left out.
+stage_units() {
+    mkdir -p "$1"
+    sed 's|@.NAME@||g' "$sources/systemd/unit.service" >"$1/craton-hsm.service"
+    sed 's|@\(.\)NAME@|\1%i|g' "$sources/systemd/unit.service" >"$1/craton-hsm@.service"
+    find "$sources" -name 'craton-hsm-*.service' -exec install -m 644 -t "$1" {} +
+}
+
+stage_shared_files() {
+    stage_manual_page "$sources/craton-hsm.8" "$1/man"
+    install -D -m 644 "$sources/completion.bash" "$1/bash-completion/completions/craton-hsm"
 }

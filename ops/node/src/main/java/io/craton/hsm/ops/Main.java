@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 
 /** Entry point of the node program. */
 @Command(
-        name = "craton",
+        name = "craton-hsm",
         mixinStandardHelpOptions = true,
         versionProvider = ProgramVersion.class,
         description = "Craton HSM, a clustered software HSM.",

@@ -2,13 +2,16 @@ package io.craton.hsm.ops;
 
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.status.ClusterHome;
+import io.craton.hsm.ops.status.LocalNodes;
 import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.status.ReportJson;
 import io.craton.hsm.ops.status.ReportTable;
+import io.craton.hsm.ops.status.StatusSockets;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -16,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Shows the status of the nodes of a local cluster. */
+/** Shows the status of the nodes on this machine. */
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Show the status of the nodes of a local cluster.",
+        description = "Show the status of the nodes on this machine.",
         footer = {"", "Exit codes: 0 at least one node is serving; 1 no node is serving."})
 final class StatusCommand implements Callable<Integer> {
     enum Format {
@@ -31,11 +35,16 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     @Option(
+            names = "--socket",
+            paramLabel = "FILE",
+            description = "The status socket of a node. Can be repeated. Default: all installed nodes.")
+    private List<Path> sockets = new ArrayList<>();
+
+    @Option(
             names = "--home",
-            required = true,
             paramLabel = "DIRECTORY",
-            description = "The cluster directory, which has one subdirectory per node.")
-    private Path home = Path.of("");
+            description = "The directory of a demo cluster, which has one subdirectory per node.")
+    private @Nullable Path home;
 
     @Option(
             names = {"-o", "--output"},
@@ -55,7 +64,10 @@ final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ClusterHome cluster = new ClusterHome(home);
+        if ((home == null) == sockets.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "Specify either --socket or --home");
+        }
+        LocalNodes cluster = home == null ? new StatusSockets(sockets) : new ClusterHome(home);
         if (waitSeconds > 0) {
             return awaitAll(cluster);
         }
@@ -70,7 +82,7 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     /** Waits for the nodes and prints status changes to standard error. */
-    private int awaitAll(ClusterHome cluster) throws IOException, InterruptedException {
+    private int awaitAll(LocalNodes cluster) throws IOException, InterruptedException {
         PrintWriter err = spec.commandLine().getErr();
         Predicate<String> wanted = name -> node == null || name.equals(node);
         return cluster.awaitServing(wanted, Duration.ofSeconds(waitSeconds), line -> {

@@ -6,21 +6,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The directory of a local cluster. Each node has a subdirectory with {@code node.conf}, {@code status.sock}, {@code
  * gateway.sock} and, while it runs, {@code pid}.
  */
-public final class ClusterHome {
+public final class ClusterHome implements LocalNodes {
     /** A healthy node responds in milliseconds. A paused or stuck node counts as down after this time. */
     static final Duration ANSWER_DEADLINE = Duration.ofSeconds(2);
-
-    private static final long POLL_MILLIS = 100;
 
     private final Path home;
 
@@ -29,6 +23,7 @@ public final class ClusterHome {
     }
 
     /** The status of every node, sorted by name. A node that does not respond is reported as down. */
+    @Override
     public List<NodeReport> reports() throws IOException {
         if (!Files.isDirectory(home)) {
             throw new IOException("there is no cluster in " + home);
@@ -46,42 +41,9 @@ public final class ClusterHome {
         return reports;
     }
 
-    /**
-     * Waits until all wanted nodes are serving, and reports each status change to {@code progress}.
-     *
-     * @return false if the deadline passed or a node's process exited
-     */
-    public boolean awaitServing(Predicate<String> wanted, Duration deadline, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        long end = System.nanoTime() + deadline.toNanos();
-        String last = "";
-        while (true) {
-            List<NodeReport> reports = reports().stream()
-                    .filter(report -> wanted.test(report.name()))
-                    .toList();
-            String line = reports.stream().map(ClusterHome::progress).collect(Collectors.joining(", "));
-            if (!line.equals(last)) {
-                progress.accept(line);
-                last = line;
-            }
-            if (reports.stream().allMatch(NodeReport::serving)) {
-                return true;
-            }
-            if (reports.stream().anyMatch(report -> report.pid() == 0)) {
-                return false;
-            }
-            if (System.nanoTime() > end) {
-                progress.accept("not all nodes are serving after " + deadline.toSeconds() + " s");
-                return false;
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
-    }
-
-    /** Includes the reason only for a starting node, since it is normal for started nodes to wait for each other. */
-    private static String progress(NodeReport report) {
-        boolean hasObstacle = report.state().equals("starting") && report.reason() != null;
-        return report.name() + " " + report.state() + (hasObstacle ? " (" + report.reason() + ")" : "");
+    @Override
+    public boolean hasExited(NodeReport report) {
+        return report.pid() == 0;
     }
 
     private NodeReport report(Path node) {

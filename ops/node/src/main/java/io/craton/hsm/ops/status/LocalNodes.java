@@ -1,0 +1,57 @@
+package io.craton.hsm.ops.status;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Nodes on this machine whose status can be read. */
+public interface LocalNodes {
+    Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** The status of every node. A node that does not respond is reported as down. */
+    List<NodeReport> reports() throws IOException;
+
+    /** Whether the node is known to have exited, so that it is useless to wait for it. */
+    boolean hasExited(NodeReport report);
+
+    /**
+     * Waits until all wanted nodes are serving, and reports each status change to {@code progress}.
+     *
+     * @return false if the deadline passed or a node's process exited
+     */
+    default boolean awaitServing(Predicate<String> wanted, Duration deadline, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        long end = System.nanoTime() + deadline.toNanos();
+        String last = "";
+        while (true) {
+            List<NodeReport> reports = reports().stream()
+                    .filter(report -> wanted.test(report.name()))
+                    .toList();
+            String line = reports.stream().map(LocalNodes::progress).collect(Collectors.joining(", "));
+            if (!line.equals(last)) {
+                progress.accept(line);
+                last = line;
+            }
+            if (reports.stream().allMatch(NodeReport::serving)) {
+                return true;
+            }
+            if (reports.stream().anyMatch(this::hasExited)) {
+                return false;
+            }
+            if (System.nanoTime() > end) {
+                progress.accept("not all nodes are serving after " + deadline.toSeconds() + " s");
+                return false;
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /** Includes the reason only for a starting node, since it is normal for started nodes to wait for each other. */
+    private static String progress(NodeReport report) {
+        boolean hasObstacle = report.state().equals("starting") && report.reason() != null;
+        return report.name() + " " + report.state() + (hasObstacle ? " (" + report.reason() + ")" : "");
+    }
+}

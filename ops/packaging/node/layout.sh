@@ -1,0 +1,37 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # java.sh and its users share these variables
+# Where the programs are in an installation. It takes the place of bin/lib/layout.sh of the source tree.
+
+readonly SERVICE_USER=craton-hsm
+readonly CONFIGURATION_DIRECTORY=/etc/craton-hsm
+readonly STARTUP_CACHES=/var/cache/craton-hsm/startup
+
+# A start-up cache fits only the files that it was made from, so each build has its own directory.
+startup_cache=${CRATON_STARTUP_CACHE:-$STARTUP_CACHES/$(<"$repo/build-id")}
+aot_cache=$startup_cache/node.aot
+admin_aot_cache=$startup_cache/admin.aot
+class_path_file=$repo/node.classpath
+
+jvm_arguments=$repo/jvm
+backends_directory=$repo/backends
+module=$repo/demo/libcraton_hsm.so
+token_tool=$repo/demo/craton-token
+
+default_home() {
+    local user=${HOME:-$(getent passwd "$(id -u)" | cut -d : -f 6)}
+    [ -n "${XDG_STATE_HOME:-}" ] || [ -w "$user" ] || die "you have no home directory; set CRATON_HOME to a directory for the demo"
+    echo "${XDG_STATE_HOME:-$user/.local/state}/craton-hsm-demo"
+}
+
+java_home() {
+    echo "$repo/runtime"
+}
+
+class_path() {
+    local entries
+    entries=$(<"$repo/$1.classpath")
+    echo "$repo/${entries//:/:"$repo"/}"
+}
+
+# An installation is always built.
+require_build() { :; }
+build_if_stale() { :; }
