@@ -19,8 +19,13 @@ public record AllowList(List<Application> applications) {
         applications = List.copyOf(applications);
     }
 
+    /** Whether this list decides which local processes are admitted. Otherwise the mode of the socket does. */
+    boolean namesLocalUsers() {
+        return applications.stream().anyMatch(Application::isLocal);
+    }
+
     Optional<Admission> admit(LocalUser user) {
-        if (applications.stream().noneMatch(Application::isLocal)) {
+        if (!namesLocalUsers()) {
             return Optional.of(new Admission(new Peer.LocalUser(user.uid()), SlotSet.ALL));
         }
         return applications.stream()

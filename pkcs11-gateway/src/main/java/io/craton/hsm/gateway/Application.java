@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param name the common name of its certificate, or {@link #ANY}
  * @param users the local users whose processes belong to this application, by name or numeric ID
- * @param groups the names of the local groups whose processes belong to this application
+ * @param groups the names of the local groups whose processes and members belong to this application
  */
 public record Application(String name, Set<String> users, Set<String> groups, SlotSet slots) {
     /** Matches every certificate that no other entry names. */
@@ -25,7 +25,8 @@ public record Application(String name, Set<String> users, Set<String> groups, Sl
     boolean matches(LocalUser user) {
         return users.contains(user.name())
                 || users.contains(Integer.toUnsignedString(user.uid()))
-                || groups.contains(user.group());
+                || groups.contains(user.group())
+                || groups.stream().anyMatch(group -> UserGroups.isMember(user.name(), group));
     }
 
     boolean isLocal() {

@@ -35,6 +35,12 @@ public final class GatewayServer implements AutoCloseable {
 
     private static final long POLL_MILLIS = 10;
 
+    /**
+     * Connections of local users who are not listed and wait for their refusal. Every user can open the socket, so they
+     * must not count against the limit of the applications.
+     */
+    static final int MAX_UNLISTED_CONNECTIONS = 16;
+
     private final GatewaySettings settings;
     private final GatewayService service;
     private final List<Acceptor> acceptors = new ArrayList<>();
@@ -43,6 +49,7 @@ public final class GatewayServer implements AutoCloseable {
     private final RefusedConnections refusals;
     private final ThreadFactory threads;
     private final Semaphore localPermits;
+    private final Semaphore unlistedPermits = new Semaphore(MAX_UNLISTED_CONNECTIONS);
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private GatewayServer(
@@ -77,7 +84,8 @@ public final class GatewayServer implements AutoCloseable {
      */
     public static GatewayServer start(GatewaySettings settings, HsmService hsm, Supplier<List<String>> gateways)
             throws GatewayStartException {
-        ListeningSocket socket = ListeningSocket.open(settings.socket());
+        ListeningSocket socket =
+                ListeningSocket.open(settings.socket(), settings.allowed().namesLocalUsers());
         GatewayServer server =
                 new GatewayServer(settings, hsm, new GatewayDirectory(gateways), socket, port(settings, socket));
         server.begin();
@@ -140,11 +148,22 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void acceptLocal(SocketChannel client) {
-        if (localPermits.tryAcquire()) {
-            serve(new Connection(new ClientConnection.Local(client, settings.allowed()), service, localPermits));
+        Semaphore permits = isListed(client) ? localPermits : unlistedPermits;
+        if (permits.tryAcquire()) {
+            serve(new Connection(new ClientConnection.Local(client, settings.allowed()), service, permits));
         } else {
             service.counters().connectionsRefused.increment();
             refusals.refuse(client);
+        }
+    }
+
+    /** Only selects the limit. The connection's own thread admits or refuses the client. */
+    private boolean isListed(SocketChannel client) {
+        try {
+            return !settings.allowed().namesLocalUsers()
+                    || settings.allowed().admit(LocalUser.of(client)).isPresent();
+        } catch (IOException e) {
+            return false;
         }
     }
 

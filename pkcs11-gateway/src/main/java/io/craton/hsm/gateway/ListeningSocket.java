@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listening Unix socket and its file, which has mode 0660. A file left by a dead process is replaced; one that is in
- * use is not. Closing removes the file unless another process has replaced it.
+ * A listening Unix socket and its file. A file left by a dead process is replaced; one that is in use is not.
+ * Closing removes the file unless another process has replaced it.
  */
 final class ListeningSocket implements Listener {
     /** Connections that the kernel queues while the acceptor is busy. A refused client retries. */
@@ -32,7 +32,8 @@ final class ListeningSocket implements Listener {
         this.fileKey = fileKey;
     }
 
-    static ListeningSocket open(Path path) throws GatewayStartException {
+    /** @param forAllUsers whether every user may connect (mode 0666), or only the owner and the group (0660) */
+    static ListeningSocket open(Path path, boolean forAllUsers) throws GatewayStartException {
         Path directory = Objects.requireNonNullElse(path.toAbsolutePath().getParent(), Path.of("/"));
         if (!Files.isDirectory(directory)) {
             throw refusal(path, "the directory " + directory + " does not exist", null);
@@ -42,7 +43,8 @@ final class ListeningSocket implements Listener {
         try {
             channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             channel.bind(UnixDomainSocketAddress.of(path), BACKLOG);
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw----"));
+            Files.setPosixFilePermissions(
+                    path, PosixFilePermissions.fromString(forAllUsers ? "rw-rw-rw-" : "rw-rw----"));
             return new ListeningSocket(channel, path, fileKey(path));
         } catch (IOException e) {
             closeAfter(e, channel);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param electionTimeoutMax a follower waits at most this long for its leader
  * @param snapshotThreshold number of applied entries between two snapshots of a group; each snapshot allows the log to
  *     be purged
+ * @param listenAddress where the Raft port listens; null for this node's host in {@code peers}
  */
 public record RaftSettings(
         String clusterName,
@@ -33,7 +34,8 @@ public record RaftSettings(
         @Nullable RenewableTls tls,
         Duration electionTimeoutMin,
         Duration electionTimeoutMax,
-        long snapshotThreshold) {
+        long snapshotThreshold,
+        @Nullable String listenAddress) {
 
     /** Below 300/600 ms a two-core machine under load sees elections without any failure. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT_MIN = Duration.ofMillis(300);
@@ -82,6 +84,30 @@ public record RaftSettings(
         }
     }
 
+    /** Settings for listening on this node's host in {@code peers}. */
+    public RaftSettings(
+            String clusterName,
+            String self,
+            List<RaftPeer> peers,
+            int tokenGroups,
+            Path dataDirectory,
+            @Nullable RenewableTls tls,
+            Duration electionTimeoutMin,
+            Duration electionTimeoutMax,
+            long snapshotThreshold) {
+        this(
+                clusterName,
+                self,
+                peers,
+                tokenGroups,
+                dataDirectory,
+                tls,
+                electionTimeoutMin,
+                electionTimeoutMax,
+                snapshotThreshold,
+                null);
+    }
+
     /** Settings with the default timeouts and snapshot threshold. */
     public RaftSettings(
             String clusterName,
@@ -114,6 +140,26 @@ public record RaftSettings(
                 Duration.ofMillis(50),
                 Duration.ofMillis(100),
                 DEFAULT_SNAPSHOT_THRESHOLD);
+    }
+
+    public RaftSettings listeningOn(String address) {
+        return new RaftSettings(
+                clusterName,
+                self,
+                peers,
+                tokenGroups,
+                dataDirectory,
+                tls,
+                electionTimeoutMin,
+                electionTimeoutMax,
+                snapshotThreshold,
+                address);
+    }
+
+    /** This node, with the host on which it listens. */
+    public RaftPeer listener() {
+        RaftPeer peer = selfPeer();
+        return listenAddress == null ? peer : new RaftPeer(self, listenAddress, peer.raftPort(), peer.actorPort());
     }
 
     /** This node's entry in {@code peers}. */

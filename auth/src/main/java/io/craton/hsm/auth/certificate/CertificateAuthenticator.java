@@ -15,7 +15,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXCertPathValidatorResult;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
-import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Clock;
@@ -27,9 +26,9 @@ import java.util.stream.Collectors;
 
 /**
  * Authenticates a client certificate. It must have a path to a configured CA (RFC 5280, section 6) and explicitly list
- * the extended key usage clientAuth. Every certificate in the path is checked against a current revocation list signed
- * by its issuer. The check fails closed: if a list is missing, expired or unverifiable, all certificates that it covers
- * are refused. URLs in certificates are never fetched. Thread-safe.
+ * the extended key usage clientAuth. Unless the settings turn this off, every certificate in the path is checked
+ * against a current revocation list signed by its issuer. The check fails closed: if a list is missing, expired or
+ * unverifiable, all certificates that it covers are refused. URLs in certificates are never fetched. Thread-safe.
  */
 public final class CertificateAuthenticator implements Authenticator<Credentials.ClientCertificate> {
     static final int MAX_CHAIN = 6;
@@ -97,13 +96,16 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
     }
 
     private void validate(List<X509Certificate> chain, Instant now) throws GeneralSecurityException, IOException {
-        List<X509CRL> lists = revocationLists.inForce(now);
         Set<TrustAnchor> anchors = settings.authorities().stream()
                 .map(authority -> new TrustAnchor(authority, null))
                 .collect(Collectors.toSet());
         PKIXParameters parameters = new PKIXParameters(anchors);
         parameters.setDate(Date.from(now));
-        RevocationList.require(parameters, lists);
+        if (settings.checksRevocation()) {
+            RevocationList.require(parameters, revocationLists.inForce(now));
+        } else {
+            parameters.setRevocationEnabled(false);
+        }
         PKIXCertPathValidatorResult result = (PKIXCertPathValidatorResult)
                 CertPathValidator.getInstance("PKIX").validate(path(chain), parameters);
         result.getTrustAnchor().getTrustedCert().checkValidity(Date.from(now));

@@ -12,8 +12,10 @@ import java.util.Set;
  * @param provider the provider name in operator ids
  * @param authorities the trust anchors: CAs that issue the certificates of operators
  * @param revocationLists DER files, one for each root and intermediate CA; their publisher keeps them up to date
+ * @param checksRevocation false for CAs that publish no lists; {@code revocationLists} is then not used
  */
-public record CertificateSettings(String provider, Set<X509Certificate> authorities, List<Path> revocationLists) {
+public record CertificateSettings(
+        String provider, Set<X509Certificate> authorities, List<Path> revocationLists, boolean checksRevocation) {
     public static final int MAX_AUTHORITIES = 32;
     public static final int MAX_REVOCATION_LISTS = 64;
 
@@ -32,9 +34,14 @@ public record CertificateSettings(String provider, Set<X509Certificate> authorit
                         + authority.getSubjectX500Principal().getName());
             }
         }
-        if (revocationLists.isEmpty() || revocationLists.size() > MAX_REVOCATION_LISTS) {
+        if ((checksRevocation && revocationLists.isEmpty()) || revocationLists.size() > MAX_REVOCATION_LISTS) {
             throw new IllegalArgumentException("revocation-lists: expected 1 to " + MAX_REVOCATION_LISTS
                     + " DER files, found " + revocationLists.size());
         }
+    }
+
+    /** Settings that check revocation. */
+    public CertificateSettings(String provider, Set<X509Certificate> authorities, List<Path> revocationLists) {
+        this(provider, authorities, revocationLists, true);
     }
 }

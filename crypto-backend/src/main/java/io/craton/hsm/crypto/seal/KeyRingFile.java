@@ -12,12 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -34,14 +32,6 @@ final class KeyRingFile {
     private static final int MAX_BYTES =
             HEADER_BYTES + KeyRing.MAX_KEYS * ClusterKey.BYTES + KeyRing.MAX_RETIRED_MAC_KEYS * RetiredMacKey.BYTES;
 
-    private static final Set<PosixFilePermission> OTHERS = EnumSet.of(
-            PosixFilePermission.GROUP_READ,
-            PosixFilePermission.GROUP_WRITE,
-            PosixFilePermission.GROUP_EXECUTE,
-            PosixFilePermission.OTHERS_READ,
-            PosixFilePermission.OTHERS_WRITE,
-            PosixFilePermission.OTHERS_EXECUTE);
-
     private final Path file;
 
     KeyRingFile(Path file) {
@@ -49,14 +39,13 @@ final class KeyRingFile {
     }
 
     /**
-     * @throws ClusterKeyException if the file is unreadable, has neither format, or is accessible to group or others
+     * @throws ClusterKeyException if the file is unreadable, has neither format, or is accessible to other users
      */
     KeyRing read() {
         try {
-            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
-            if (mode.stream().anyMatch(OTHERS::contains)) {
-                throw new ClusterKeyException("cluster key file " + file + " has mode "
-                        + PosixFilePermissions.toString(mode) + "; group and others must have no access (chmod 600)");
+            Optional<String> exposure = SecretFile.exposure(file);
+            if (exposure.isPresent()) {
+                throw new ClusterKeyException("cluster key file: " + exposure.get());
             }
             try (InputStream in = Files.newInputStream(file)) {
                 // Read one byte past the limit to detect an oversized file without reading all of it.

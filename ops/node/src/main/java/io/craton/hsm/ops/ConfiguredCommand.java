@@ -35,11 +35,11 @@ abstract class ConfiguredCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         } catch (NodeStartException e) {
             err.println("craton: " + e.getMessage());
-            return ExitCode.FAILED;
+            return e.isRemoval() ? NodeCommand.REMOVED : ExitCode.FAILED;
         }
     }
 
-    abstract void run(NodeConfiguration configuration) throws NodeStartException;
+    abstract void run(NodeConfiguration configuration) throws NodeStartException, ConfigurationException;
 
     final void print(String line) {
         spec.commandLine().getOut().println(line);

@@ -17,6 +17,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        ProcessEnvironment.prepare();
         System.exit(execute(arguments));
     }
 

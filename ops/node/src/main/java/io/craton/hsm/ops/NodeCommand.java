@@ -1,5 +1,8 @@
 package io.craton.hsm.ops;
 
+import io.craton.hsm.ops.config.AddressCheck;
+import io.craton.hsm.ops.config.ConfigurationException;
+import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.hardening.HardeningException;
 import io.craton.hsm.ops.hardening.ProcessHardening;
@@ -7,8 +10,11 @@ import io.craton.hsm.ops.node.ClusteredNode;
 import io.craton.hsm.ops.node.NodeProcess;
 import io.craton.hsm.ops.node.NodeStartException;
 import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,18 +26,27 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Exit codes: 0 the configuration is valid (--check); 1 the node failed; 2 the configuration is invalid;",
-            "143 stopped gracefully by SIGTERM (130 by SIGINT)."
+            "4 the node was removed from the cluster; 143 stopped gracefully by SIGTERM (130 by SIGINT)."
         })
 final class NodeCommand extends ConfiguredCommand {
+    /** The exit code of a node that was removed from its cluster. A service manager should not restart it. */
+    static final int REMOVED = 4;
+
     @Option(names = "--check", description = "Check the configuration, report any problems and exit.")
     private boolean check;
 
     @Override
-    void run(NodeConfiguration configuration) throws NodeStartException {
+    void run(NodeConfiguration configuration) throws NodeStartException, ConfigurationException {
+        AddressCheck addresses = new AddressCheck(configuration, Hosts.SYSTEM);
+        addresses.requireUsable();
+        List<String> warnings = addresses.warnings();
         if (check) {
-            print(configuration.file() + ": no problems found");
+            warnings.forEach(warning -> print("warning: " + warning));
+            print(configuration.file() + (warnings.isEmpty() ? ": no problems found" : ": valid, with warnings"));
             return;
         }
+        warnings.forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
+        ProcessEnvironment.requireExecutable(Path.of(System.getProperty("java.io.tmpdir", "/tmp")));
         // Limit libraries that bypass SLF4J to warnings, like all other libraries.
         Logger.getLogger("").setLevel(Level.WARNING);
         try {

@@ -37,7 +37,7 @@ final class RatisConfiguration {
     static RaftProperties properties(RaftSettings settings) {
         RaftProperties p = new RaftProperties();
         RaftConfigKeys.Rpc.setType(p, settings.tls() == null ? new SingleMemberTransport() : new NodeTransport());
-        GrpcConfigKeys.Server.setHost(p, settings.selfPeer().host());
+        GrpcConfigKeys.Server.setHost(p, settings.listener().host());
         GrpcConfigKeys.Server.setPort(p, settings.selfPeer().raftPort());
         // Well above the 16 MB that a leader's chunk can have.
         GrpcConfigKeys.setMessageSizeMax(p, SizeInBytes.valueOf("32MB"));

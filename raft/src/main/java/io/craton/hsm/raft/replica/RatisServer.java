@@ -116,7 +116,7 @@ final class RatisServer implements AutoCloseable {
 
     private static RatisServer startOnce(RaftSettings settings, Duration settling) {
         if (settings.tls() != null) {
-            checkPort(settings.selfPeer());
+            checkPort(settings.listener());
         }
         DataDirectory directory = DataDirectory.prepare(settings);
         RatisServer starting;

@@ -7,6 +7,7 @@ import io.craton.hsm.core.object.rules.KeyPolicy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class NodeSystem implements AutoCloseable {
      * @throws NodeSystemException if the system cannot start, for example because the port is in use
      */
     public static NodeSystem start(NodeSystemSettings settings, Setup... more) {
-        requireFreePort(settings.selfAddress());
+        requireFreePort(settings.listener());
         List<Setup> setups = new ArrayList<>(List.of(more));
         setups.add(BootstrapSetup.create(bindings(more).withFallback(configuration(settings)))
                 .withClassloader(NodeSystem.class.getClassLoader()));
@@ -122,7 +123,8 @@ public final class NodeSystem implements AutoCloseable {
         InetSocketAddress address = new InetSocketAddress(self.host(), self.actorPort());
         if (address.isUnresolved()) {
             throw new NodeSystemException(
-                    "host \"" + self.host() + "\" of node \"" + self.name() + "\" cannot be resolved");
+                    "host \"" + self.host() + "\" of node \"" + self.name() + "\" cannot be resolved",
+                    new UnknownHostException(self.host()));
         }
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
@@ -139,6 +141,7 @@ public final class NodeSystem implements AutoCloseable {
         return ConfigFactory.parseMap(Map.of(
                         "pekko.remote.artery.canonical.hostname", self.host(),
                         "pekko.remote.artery.canonical.port", self.actorPort(),
+                        "pekko.remote.artery.bind.hostname", settings.listener().host(),
                         "pekko.cluster.split-brain-resolver.stable-after", settings.lostAfter(),
                         "pekko.cluster.roles", roles(settings.keyPolicy())))
                 .withFallback(ConfigFactory.parseResources(NodeSystem.class, "node.conf"))

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a node's actor system.
@@ -20,6 +21,7 @@ import org.apache.pekko.actor.Address;
  * @param tls new connections use replaced certificate files automatically
  * @param minPinBytes the minimum length of a new PIN, at least {@link TokenLimits#MIN_PIN_BYTES}
  * @param lostAfter how long a partition may last before one side is downed
+ * @param listenAddress where the actor port listens; null for this node's host in the {@code roster}
  */
 public record NodeSystemSettings(
         String clusterName,
@@ -28,7 +30,8 @@ public record NodeSystemSettings(
         RenewableTls tls,
         KeyPolicy keyPolicy,
         int minPinBytes,
-        Duration lostAfter) {
+        Duration lostAfter,
+        @Nullable String listenAddress) {
     /**
      * Downing is final: the other nodes quarantine the actor system, and it must be restarted. Nothing waits for a
      * downing, so a paused or partitioned node gets a day to come back (docs/adr/0001).
@@ -53,8 +56,29 @@ public record NodeSystemSettings(
     }
 
     public NodeSystemSettings(
+            String clusterName,
+            String self,
+            Roster roster,
+            RenewableTls tls,
+            KeyPolicy keyPolicy,
+            int minPinBytes,
+            Duration lostAfter) {
+        this(clusterName, self, roster, tls, keyPolicy, minPinBytes, lostAfter, null);
+    }
+
+    public NodeSystemSettings(
             String clusterName, String self, Roster roster, RenewableTls tls, KeyPolicy keyPolicy, int minPinBytes) {
         this(clusterName, self, roster, tls, keyPolicy, minPinBytes, LOST_AFTER);
+    }
+
+    public NodeSystemSettings listeningOn(String address) {
+        return new NodeSystemSettings(clusterName, self, roster, tls, keyPolicy, minPinBytes, lostAfter, address);
+    }
+
+    /** This node, with the host on which it listens. */
+    NodeAddress listener() {
+        NodeAddress node = selfAddress();
+        return listenAddress == null ? node : new NodeAddress(self, listenAddress, node.actorPort());
     }
 
     public NodeAddress selfAddress() {

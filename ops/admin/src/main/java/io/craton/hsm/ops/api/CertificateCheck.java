@@ -47,6 +47,9 @@ final class CertificateCheck implements ProviderCheck {
             }
             until = end.isBefore(until) ? end : until;
         }
+        if (operators.revocationLists().isEmpty()) {
+            return new Result(true, "Authorities are valid until " + until + "; revocation is not checked.");
+        }
         int revoked = 0;
         for (Path file : operators.revocationLists()) {
             X509CRL list = revocationList(file);

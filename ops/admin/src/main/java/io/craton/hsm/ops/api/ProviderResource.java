@@ -80,7 +80,9 @@ final class ProviderResource {
                 "client certificates",
                 List.of(
                         new Fact("Authorities", fileNames(List.of(it.authorities()))),
-                        new Fact("Revocation lists", fileNames(it.revocationLists()))),
+                        new Fact(
+                                "Revocation lists",
+                                it.revocationLists().isEmpty() ? "none" : fileNames(it.revocationLists()))),
                 groups(it.roles()));
     }
 

@@ -57,8 +57,14 @@ public final class JmxEndpoint implements AutoCloseable {
         boolean passwords =
                 configuration.jmx().map(NodeConfiguration.Jmx::passwords).orElse(false);
         JmxAuthenticator authenticator = new JmxAuthenticator(gate, readings.node()::operators, passwords);
+        String advertisedHost = configuration.advertisedHost(
+                configuration.jmx().map(NodeConfiguration.Jmx::host).orElse(listener.host()));
         JmxServer remote = JmxServer.start(
-                listener, passwords, CallGuard.before(server, authenticator::caller, trail, operations), authenticator);
+                listener,
+                advertisedHost,
+                passwords,
+                CallGuard.before(server, authenticator::caller, trail, operations),
+                authenticator);
         LOG.info("JMX listens on {}:{}", listener.host(), remote.port());
         return new JmxEndpoint(remote, new AlertPoller(readings, beans));
     }

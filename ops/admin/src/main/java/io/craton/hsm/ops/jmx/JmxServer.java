@@ -50,14 +50,19 @@ public final class JmxServer implements AutoCloseable {
     /**
      * Starts listening.
      *
+     * @param advertisedHost the host that clients are told to connect to
      * @param guard the MBean server behind a {@link CallGuard}
      * @throws IOException with a one-line message if the address cannot be bound
      */
     static JmxServer start(
-            ListenerSettings settings, boolean passwords, MBeanServerForwarder guard, JmxAuthenticator authenticator)
+            ListenerSettings settings,
+            String advertisedHost,
+            boolean passwords,
+            MBeanServerForwarder guard,
+            JmxAuthenticator authenticator)
             throws IOException {
         // Put this host into the stubs, and turn off the hourly full collection that RMI's distributed GC triggers.
-        System.setProperty("java.rmi.server.hostname", settings.host());
+        System.setProperty("java.rmi.server.hostname", advertisedHost);
         System.setProperty("sun.rmi.dgc.server.gcInterval", String.valueOf(Long.MAX_VALUE - 1));
         PeerSockets sockets = new PeerSockets(InetAddress.getByName(settings.host()), settings.tls(), passwords);
         SslRMIClientSocketFactory clients = new SslRMIClientSocketFactory();
@@ -74,7 +79,7 @@ public final class JmxServer implements AutoCloseable {
             environment.put(RMIConnectorServer.SERIAL_FILTER_PATTERN, ARGUMENTS);
             RMIJRMPServerImpl server = new RMIJRMPServerImpl(settings.port(), clients, sockets, environment);
             RMIConnectorServer connector = new RMIConnectorServer(
-                    new JMXServiceURL("rmi", settings.host(), sockets.port()), environment, server, guard);
+                    new JMXServiceURL("rmi", advertisedHost, sockets.port()), environment, server, guard);
             connector.addNotificationListener((event, _) -> ended(event, authenticator), null, null);
             connector.start();
             // Bind directly. The connector would connect to the registry as a client, and it has no certificate.

@@ -34,7 +34,8 @@ public record CertificateProvider(
         CertificateSettings settings = new CertificateSettings(
                 NAME,
                 Set.copyOf(PemFiles.certificates(admin.operators().authorities())),
-                admin.operators().revocationLists());
+                admin.operators().revocationLists(),
+                !admin.operators().revocationLists().isEmpty());
         return new CertificateProvider(
                 new CertificateAuthenticator(settings, Clock.systemUTC()),
                 RoleMapping.of(admin.operators().roles()),

@@ -6,8 +6,6 @@ import io.craton.hsm.ops.config.NodeConfiguration.Console;
 import io.craton.hsm.ops.config.NodeConfiguration.Health;
 import io.craton.hsm.ops.config.NodeConfiguration.Operators;
 import io.craton.hsm.ops.config.NodeConfiguration.Tls;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,7 @@ final class AdminSection {
         Operators operators = operators(section.section("operators"), tls);
         boolean openMetrics = section.word("metrics", List.of("operators", "loopback"), "operators")
                 .equals("loopback");
-        if (openMetrics && !isLoopback(host)) {
+        if (openMetrics && !Hosts.meansLoopback(host)) {
             section.refuse("metrics", "loopback requires admin.host to be a loopback address, not " + host);
         }
         Optional<Console> console = section.has("console")
@@ -50,7 +48,11 @@ final class AdminSection {
                 : Optional.empty();
     }
 
+    /** Empty only for the word {@code none}, so that an omission cannot turn off a required check. */
     static List<Path> revocationLists(Section section) {
+        if (section.is("revocation-lists", "none")) {
+            return List.of();
+        }
         List<Path> lists = section.paths("revocation-lists");
         lists.forEach(list -> NodeConfigurationReader.checked(section, "revocation-lists", list, FileChecks::file));
         return lists;
@@ -80,14 +82,6 @@ final class AdminSection {
         }
         section.refuseUnknownKeys();
         return enabled ? Optional.of(factory.apply(host, port)) : Optional.empty();
-    }
-
-    private static boolean isLoopback(String host) {
-        try {
-            return InetAddress.getByName(host).isLoopbackAddress();
-        } catch (UnknownHostException e) {
-            return false;
-        }
     }
 
     private static Operators operators(Section section, Tls tls) {

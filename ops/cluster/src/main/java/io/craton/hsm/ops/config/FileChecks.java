@@ -1,18 +1,15 @@
 package io.craton.hsm.ops.config;
 
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 
 /** Checks for the files that a configuration refers to. Each check returns the problem, or empty if there is none. */
 public final class FileChecks {
@@ -21,9 +18,6 @@ public final class FileChecks {
 
     /** Only this much of a PEM file is read. */
     static final int MAX_PEM_BYTES = 256 * 1024;
-
-    private static final Set<PosixFilePermission> GROUP_AND_OTHERS = EnumSet.complementOf(EnumSet.of(
-            PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE));
 
     private FileChecks() {}
 
@@ -68,7 +62,7 @@ public final class FileChecks {
     }
 
     private static Optional<String> privateFile(Path file) {
-        return readable(file).or(() -> ownerOnly(file));
+        return readable(file).or(() -> exposure(file));
     }
 
     private static Optional<String> readable(Path file) {
@@ -86,15 +80,9 @@ public final class FileChecks {
         }
     }
 
-    private static Optional<String> ownerOnly(Path file) {
+    private static Optional<String> exposure(Path file) {
         try {
-            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-            Set<PosixFilePermission> excess = EnumSet.copyOf(GROUP_AND_OTHERS);
-            excess.retainAll(permissions);
-            return excess.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("other users have access to " + file + " (mode "
-                            + PosixFilePermissions.toString(permissions) + "); expected mode 0600");
+            return SecretFile.exposure(file);
         } catch (IOException e) {
             return Optional.of("cannot read the mode of " + file + ": " + e.getMessage());
         }

@@ -37,9 +37,6 @@ final class GatewaySection {
     /** The maximum length of a DNS name. */
     private static final int MAX_HOST = 253;
 
-    /** Wildcard addresses: valid to bind to, but clients cannot connect to them. */
-    private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
-
     private GatewaySection() {}
 
     /**
@@ -76,7 +73,7 @@ final class GatewaySection {
         Network network = new Network(
                 host,
                 port,
-                advertised(section, WILDCARD_HOSTS.contains(host) ? node : host, port),
+                advertised(section, Hosts.isWildcard(host) ? node : host, port),
                 authorities,
                 section.has("revocation-lists") ? AdminSection.revocationLists(section) : List.of(),
                 listenerTls.certificate(),

@@ -76,6 +76,16 @@ public record NodeConfiguration(
                 .orElseThrow(() -> new IllegalStateException("node.name was checked against cluster.nodes"));
     }
 
+    /** The configured host of the Raft and actor ports. {@link Hosts#listenAddress} gives the address to bind. */
+    public String peerHost() {
+        return node.listenAddress().orElseGet(() -> self().host());
+    }
+
+    /** The host that clients use for a listener that is configured with {@code host}. */
+    public String advertisedHost(String host) {
+        return Hosts.isWildcard(host) ? self().host() : host;
+    }
+
     /**
      * Settings that must be the same on all nodes.
      *
@@ -94,8 +104,12 @@ public record NodeConfiguration(
     /** A node's name and the address that other nodes use to reach it. */
     public record Member(String name, String host, int raftPort, int actorPort) {}
 
-    /** This node's name and data directory. */
-    public record Self(String name, Path dataDirectory) {}
+    /**
+     * This node's name and data directory.
+     *
+     * @param listenAddress where the Raft and actor ports listen, if not on the node's host in {@code cluster.nodes}
+     */
+    public record Self(String name, Path dataDirectory, Optional<String> listenAddress) {}
 
     /**
      * The node's PEM files. The private key is PKCS#8 and readable only by the owner.
@@ -182,7 +196,7 @@ public record NodeConfiguration(
      * Operators who sign in with a client certificate.
      *
      * @param authorities PEM file of the CAs that issue operator certificates; must differ from the cluster CA
-     * @param revocationLists DER files
+     * @param revocationLists DER files; empty if revocation checks are turned off
      * @param roles the roles of each group
      */
     public record Operators(Path authorities, List<Path> revocationLists, Map<String, Set<Role>> roles) {

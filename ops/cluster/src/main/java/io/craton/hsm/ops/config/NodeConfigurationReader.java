@@ -197,8 +197,11 @@ final class NodeConfigurationReader {
             section.refuse("name", name + " is not in cluster.nodes; expected one of " + String.join(", ", names));
         }
         Path data = checked(section, "data-directory", section.path("data-directory"), FileChecks::parentDirectory);
+        Optional<String> listenAddress = section.has("listen-address")
+                ? Optional.of(section.string("listen-address", "a host name or an address"))
+                : Optional.empty();
         section.refuseUnknownKeys();
-        return new Self(name, data);
+        return new Self(name, data, listenAddress);
     }
 
     private Tls tls(Section section) {

@@ -171,6 +171,12 @@ final class Section {
         return list.stream().map(entry -> entry.unwrapped().toString()).toList();
     }
 
+    /** Whether the value of {@code key} is {@code word}. */
+    boolean is(String key, String word) {
+        ConfigValue value = value(key);
+        return value != null && word.equals(value.unwrapped());
+    }
+
     /** Whether the value of {@code key} is a list. */
     boolean isList(String key) {
         return value(key) instanceof ConfigList;

@@ -7,6 +7,7 @@ import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.api.Route;
 import io.craton.hsm.ops.api.TokenSessions;
 import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.console.Console;
@@ -73,14 +74,14 @@ final class AdminEndpoint implements AutoCloseable {
             PrometheusExporter metrics = started.add(new PrometheusExporter(readings));
             List<Route<?, ?>> routes =
                     Api.routes(configuration, node, sessions, metrics::scrape, ProgramVersion.number());
-            ApiListener listener = started.add(ApiListener.start(
-                    "admin", new ListenerSettings(admin.host(), admin.port(), tls), gate, trail, routes));
+            ApiListener listener = started.add(
+                    ApiListener.start("admin", listenOn(admin.host(), admin.port(), tls), gate, trail, routes));
             Optional<ApiListener> health = Optional.empty();
             if (admin.health().isPresent()) {
                 NodeConfiguration.Health address = admin.health().get();
                 health = Optional.of(started.add(ApiListener.start(
                         "health",
-                        new ListenerSettings(address.host(), address.port(), tls),
+                        listenOn(address.host(), address.port(), tls),
                         gate,
                         trail,
                         routes.stream()
@@ -91,7 +92,7 @@ final class AdminEndpoint implements AutoCloseable {
             if (admin.console().isPresent()) {
                 NodeConfiguration.Console address = admin.console().get();
                 console = Optional.of(started.add(Console.start(
-                        new ListenerSettings(address.host(), address.port(), tls),
+                        listenOn(address.host(), address.port(), tls),
                         gate,
                         new RouteCaller(routes, trail),
                         node,
@@ -101,12 +102,7 @@ final class AdminEndpoint implements AutoCloseable {
             if (configuration.jmx().isPresent()) {
                 NodeConfiguration.Jmx address = configuration.jmx().get();
                 jmx = Optional.of(started.add(JmxEndpoint.start(
-                        configuration,
-                        new ListenerSettings(address.host(), address.port(), tls),
-                        readings,
-                        gate,
-                        trail,
-                        routes)));
+                        configuration, listenOn(address.host(), address.port(), tls), readings, gate, trail, routes)));
             }
             Optional<GrpcListener> grpc = grpc(configuration, tls, gate, trail, node, routes);
             started.keep();
@@ -130,8 +126,12 @@ final class AdminEndpoint implements AutoCloseable {
             return Optional.empty();
         }
         NodeConfiguration.Grpc address = configuration.grpc().get();
-        return Optional.of(GrpcListener.start(
-                new ListenerSettings(address.host(), address.port(), tls), gate, trail, node, routes));
+        return Optional.of(
+                GrpcListener.start(listenOn(address.host(), address.port(), tls), gate, trail, node, routes));
+    }
+
+    private static ListenerSettings listenOn(String host, int port, RenewableTls tls) {
+        return new ListenerSettings(Hosts.SYSTEM.listenAddress(host), port, tls);
     }
 
     private static List<SignInCount> signIns(NodeAccess node, CertificateGate certificates) {

@@ -8,6 +8,7 @@ import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.CryptoStartException;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.admin.NodeCertificates;
+import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.upgrade.KnownLevel;
 import io.craton.hsm.raft.RaftPeer;
@@ -88,12 +89,13 @@ record NodeFoundation(
 
     private static RaftSettings settings(NodeConfiguration configuration, RenewableTls tls) {
         return new RaftSettings(
-                configuration.cluster().name(),
-                configuration.node().name(),
-                peers(configuration),
-                configuration.cluster().tokenGroups(),
-                configuration.node().dataDirectory().resolve("raft"),
-                tls);
+                        configuration.cluster().name(),
+                        configuration.node().name(),
+                        peers(configuration),
+                        configuration.cluster().tokenGroups(),
+                        configuration.node().dataDirectory().resolve("raft"),
+                        tls)
+                .listeningOn(Hosts.SYSTEM.listenAddress(configuration.peerHost()));
     }
 
     static List<RaftPeer> peers(NodeConfiguration configuration) {

@@ -82,7 +82,7 @@ final class NodeMembership implements AutoCloseable {
     static void requireNotRemoved(String node, Path dataDirectory) throws NodeStartException {
         RemovalMarker mark = new RemovalMarker(dataDirectory);
         if (mark.exists()) {
-            throw new NodeStartException(mark.message(node));
+            throw NodeStartException.removal(mark.message(node));
         }
     }
 

@@ -1,11 +1,14 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.members.RemovalMarker;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.status.NodeReport;
+import io.craton.hsm.ops.status.ServiceNotifier;
 import io.craton.hsm.ops.status.StatusServer;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,10 +45,13 @@ public final class NodeProcess {
     @SuppressWarnings("try") // the resources are only held open
     public void run() throws NodeStartException {
         try (DataDirectory data = DataDirectory.open(configuration.node().dataDirectory());
-                StatusServer status = startStatus()) {
+                StatusServer status = startStatus();
+                ServiceNotifier notifier =
+                        ServiceNotifier.start(Optional.ofNullable(System.getenv("NOTIFY_SOCKET")), this::report)) {
             try {
                 NodeAssembly.Running parts = starter.start();
                 running = parts;
+                notifier.update();
                 LOG.info(
                         "node {} of cluster {} started, gateway {}",
                         configuration.node().name(),
@@ -54,6 +60,8 @@ public final class NodeProcess {
                 parts.failure().thenAccept(failure::complete);
                 awaitEnd();
             } finally {
+                stopping = true;
+                notifier.update();
                 closeParts();
             }
         } finally {
@@ -95,11 +103,13 @@ public final class NodeProcess {
                 ProgramVersion.number(),
                 parts == null ? List.of() : parts.groupsLed(),
                 configuration.gateway().socket().toString(),
-                configuration
-                        .admin()
-                        .map(admin -> "https://" + admin.host() + ":" + admin.port())
-                        .orElse(null),
+                configuration.admin().map(this::url).orElse(null),
                 parts == null ? List.of() : parts.groups());
+    }
+
+    private String url(NodeConfiguration.Admin admin) {
+        String host = configuration.advertisedHost(admin.host());
+        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + admin.port();
     }
 
     private String state(NodeAssembly.@Nullable Running parts, boolean serving) {
@@ -151,13 +161,14 @@ public final class NodeProcess {
         String reason = failure.join();
         if (!reason.isEmpty()) {
             LOG.error("node {} cannot continue: {}", configuration.node().name(), reason);
-            throw new NodeStartException(reason);
+            throw new RemovalMarker(configuration.node().dataDirectory()).exists()
+                    ? NodeStartException.removal(reason)
+                    : new NodeStartException(reason);
         }
         LOG.info("node {} is stopping", configuration.node().name());
     }
 
     private void closeParts() {
-        stopping = true;
         NodeAssembly.Running parts = running;
         if (parts != null) {
             parts.close();

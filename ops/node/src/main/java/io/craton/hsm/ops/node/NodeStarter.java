@@ -1,7 +1,11 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.config.AddressCheck;
+import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +50,7 @@ final class NodeStarter {
         Duration pause = FIRST_PAUSE;
         while (true) {
             try {
+                requireResolvedHosts();
                 return startOnce();
             } catch (NodeStartException e) {
                 if (!e.isTemporary()) {
@@ -57,6 +62,16 @@ final class NodeStarter {
                 throw new NodeStartException("stopped while starting");
             }
             pause = pauseAfter(pause);
+        }
+    }
+
+    /** The listeners report an unknown name in different ways, and only after the self-tests have run. */
+    private void requireResolvedHosts() throws NodeStartException {
+        Optional<String> host = new AddressCheck(configuration, Hosts.SYSTEM).unresolvedListener();
+        if (host.isPresent()) {
+            throw new NodeStartException(
+                    "cannot listen on " + host.get() + ": the name does not resolve",
+                    new UnknownHostException(host.get()));
         }
     }
 

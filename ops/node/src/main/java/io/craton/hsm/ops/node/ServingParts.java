@@ -38,6 +38,7 @@ import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.AgreedJournal;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
@@ -241,7 +242,7 @@ final class ServingParts implements AutoCloseable {
                 .withNetwork(configured
                         .network()
                         .map(network -> new NetworkSettings(
-                                network.host(),
+                                Hosts.SYSTEM.listenAddress(network.host()),
                                 network.port(),
                                 certificates.gateway().orElseThrow(),
                                 network.maxConnections())));
@@ -397,12 +398,13 @@ final class ServingParts implements AutoCloseable {
 
     private static NodeSystemSettings settings(NodeConfiguration configuration, RenewableTls tls, Roster roster) {
         return new NodeSystemSettings(
-                configuration.cluster().name(),
-                configuration.node().name(),
-                roster,
-                tls,
-                configuration.pkcs11().keyPolicy(),
-                configuration.pkcs11().minPinBytes());
+                        configuration.cluster().name(),
+                        configuration.node().name(),
+                        roster,
+                        tls,
+                        configuration.pkcs11().keyPolicy(),
+                        configuration.pkcs11().minPinBytes())
+                .listeningOn(Hosts.SYSTEM.listenAddress(configuration.peerHost()));
     }
 
     /** Throws for a leader that this node does not know as a member yet; the caller retries. */
