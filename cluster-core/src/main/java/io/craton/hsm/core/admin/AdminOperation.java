@@ -371,6 +371,12 @@ public enum AdminOperation {
             null,
             "Check that every cryptographic backend passed its self-tests"),
     HEALTH_SEALED("health.sealed", GET, "/health/sealed", null, "Check that the cluster key is available"),
+    HEALTH_SAFE_TO_STOP(
+            "health.safe-to-stop",
+            GET,
+            "/health/safe-to-stop",
+            null,
+            "Check that the cluster keeps serving if this node stops"),
     METRICS_READ("metrics.read", GET, "/metrics", VIEW_STATUS, "Read the metrics in Prometheus format"),
     API_DESCRIBE("api.describe", GET, "/api/v1/openapi.json", null, "Get the OpenAPI document");
 

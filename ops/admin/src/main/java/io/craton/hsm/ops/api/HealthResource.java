@@ -1,20 +1,27 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.NodeCondition;
 import io.craton.hsm.ops.api.Route.Nothing;
 import java.util.List;
 import java.util.function.Function;
 
 /**
- * Health checks: 200 for healthy, 503 otherwise. They use only this node's local state and need no sign-in, because
- * load balancers call them.
+ * Health checks: 200 for healthy, 503 otherwise. They need no sign-in, because load balancers call them. They use this
+ * node's local state, except for the two that need a {@link ConditionCheck}.
  */
 final class HealthResource {
     /** @param words the reason, in one line */
     record Health(boolean ok, String words) {}
 
     private final NodeAccess access;
+    private final ConditionCheck stop = new ConditionCheck(NodeCondition.SAFE_TO_STOP, System::nanoTime);
+    private final ConditionCheck serving = new ConditionCheck(NodeCondition.SERVING, System::nanoTime);
+
+    /** Stays true: a node that falls behind later must not lose its applications while the cluster is busy. */
+    private volatile boolean caughtUpOnce;
 
     HealthResource(NodeAccess access) {
         this.access = access;
@@ -23,12 +30,46 @@ final class HealthResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 route(AdminOperation.HEALTH_LIVE, _ -> new Health(true, "the process is running")),
-                route(AdminOperation.HEALTH_READY, HealthResource::ready),
+                route(AdminOperation.HEALTH_READY, this::readyAndCaughtUp),
                 route(AdminOperation.HEALTH_QUORUM, HealthResource::quorum),
                 route(AdminOperation.HEALTH_SELF_TEST, HealthResource::selfTest),
                 route(
                         AdminOperation.HEALTH_SEALED,
-                        _ -> new Health(true, "unsealed: the cluster key was read from its file")));
+                        _ -> new Health(true, "unsealed: the cluster key was read from its file")),
+                route(AdminOperation.HEALTH_SAFE_TO_STOP, _ -> safeToStop()));
+    }
+
+    /** An orchestrator restarts the next node as soon as this one is ready, so it must have caught up by then. */
+    private Health readyAndCaughtUp(NodeDescription node) {
+        Health health = ready(node);
+        if (!health.ok() || caughtUpOnce) {
+            return health;
+        }
+        if (access.admin().filter(this::hasCaughtUp).isEmpty()) {
+            return new Health(false, "the node is catching up with the other nodes");
+        }
+        caughtUpOnce = true;
+        return health;
+    }
+
+    private boolean hasCaughtUp(AdminService admin) {
+        return serving.isMetIn(admin.self(), admin.lastKnown()) || serving.isMetNow(admin.self(), admin::nodes);
+    }
+
+    /**
+     * The last known status can be seconds old, so it is enough only for "no". The reason is withheld, because it would
+     * tell anyone which other node is down.
+     */
+    private Health safeToStop() {
+        boolean safe = access.admin()
+                .filter(admin ->
+                        stop.isMetIn(admin.self(), admin.lastKnown()) && stop.isMetNow(admin.self(), admin::nodes))
+                .isPresent();
+        return safe
+                ? new Health(true, "the node is safe to stop")
+                : new Health(
+                        false,
+                        "the node is not safe to stop; 'craton-admin node wait NAME --for safe-to-stop' shows why");
     }
 
     private Route<Nothing, Health> route(AdminOperation operation, Function<NodeDescription, Health> check) {

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates the gRPC health status (grpc.health.v1). The overall status matches {@code /health/ready}; each service
+ * Updates the gRPC health status (grpc.health.v1). The overall status says whether the node serves and is not draining; each service
  * reports whether it can answer.
  */
 final class HealthReporter implements AutoCloseable {

@@ -79,11 +79,14 @@ public final class CertificateGate implements CallerGate {
         if (provider.policy().equals(SecondFactorPolicy.NONE)) {
             return new Decision.Known(operator);
         }
+        boolean required = provider.policy().requires(operator.roles());
+        Optional<OperatorSignInService> open = signIns.get();
+        if (!required && open.isEmpty()) {
+            return new Decision.Refused(
+                    new Refusal(Reason.PROVIDER_UNAVAILABLE, "this node is starting or rejoining the cluster"));
+        }
         try {
-            boolean needsCode = provider.policy().requires(operator.roles())
-                    || signIns.get()
-                            .map(open -> open.hasSecondFactor(operator.id()))
-                            .orElse(true);
+            boolean needsCode = required || open.orElseThrow().hasSecondFactor(operator.id());
             return needsCode
                     ? new Decision.Refused(
                             new Refusal(Reason.NO_SECOND_FACTOR, operator.id() + ": a one-time code is required"))

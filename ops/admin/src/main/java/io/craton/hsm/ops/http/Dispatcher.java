@@ -73,6 +73,10 @@ final class Dispatcher {
 
     /** Only the holder of a valid certificate learns that a code is missing. */
     private static Problem notSignedIn(Refusal refusal) {
+        if (refusal.reason() == Refusal.Reason.PROVIDER_UNAVAILABLE) {
+            // The sign-in may be valid, so the caller should ask another node and not sign in again.
+            return Problem.of(ProblemKind.UNAVAILABLE, "This node cannot check sign-ins at the moment.");
+        }
         return refusal.reason() == Refusal.Reason.NO_SECOND_FACTOR
                 ? Problem.of(ProblemKind.CODE_NEEDED, "Sign in with the certificate and a one-time code.")
                 : Problem.of(ProblemKind.NOT_SIGNED_IN, Refusal.MESSAGE);

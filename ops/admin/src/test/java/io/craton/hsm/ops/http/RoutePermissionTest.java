@@ -45,6 +45,7 @@ class RoutePermissionTest {
             "/health/quorum",
             "/health/self-test",
             "/health/sealed",
+            "/health/safe-to-stop",
             "/api/v1/openapi.json",
             "/api/v1/providers",
             "/api/v1/sign-in",

@@ -91,7 +91,7 @@ class OperatorGatesTest {
     @Test
     void nobodyPassesWithACertificateThatMayNeedACodeWhileThatCannotBeTold() {
         CertificateProvider required = TestSignInService.certificates(SecondFactorPolicy.DEFAULT);
-        assertRefused(gate(required, Optional.empty()).identify(vera, Optional.empty()), Reason.NO_SECOND_FACTOR);
+        assertRefused(gate(required, Optional.empty()).identify(vera, Optional.empty()), Reason.PROVIDER_UNAVAILABLE);
     }
 
     /** Signs in with the certificate and a first code. During this call every role requires a code. */

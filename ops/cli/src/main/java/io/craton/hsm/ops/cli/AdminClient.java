@@ -9,6 +9,7 @@ import io.craton.hsm.core.admin.HttpMethod;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.program.ExitCode;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +18,7 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -178,6 +180,10 @@ final class AdminClient {
     }
 
     private static CliException tlsFailed(String endpoint, SSLException failure) {
+        if (failure.getCause() instanceof EOFException || failure.getCause() instanceof SocketException) {
+            // No alert: the node is stopping or starting, and has not rejected anything.
+            return new CliException(ExitCode.UNAVAILABLE, endpoint + " closed the connection");
+        }
         return new CliException(
                 ExitCode.DENIED,
                 "TLS connection to " + endpoint + " failed: " + PlainText.of(String.valueOf(failure.getMessage()))

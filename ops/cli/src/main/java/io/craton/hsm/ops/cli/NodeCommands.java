@@ -11,12 +11,13 @@ import picocli.CommandLine.Parameters;
 /** The {@code node} commands, which change the cluster's membership. */
 @Command(
         name = "node",
-        description = "List, add, remove and replace the nodes of a running cluster.",
+        description = "List, add, remove, replace and wait for the nodes of a running cluster.",
         subcommands = {
             NodeCommands.ListAll.class,
             NodeCommands.Add.class,
             NodeCommands.Remove.class,
-            NodeCommands.Replace.class
+            NodeCommands.Replace.class,
+            NodeWaitCommand.class
         })
 final class NodeCommands {
     private NodeCommands() {}

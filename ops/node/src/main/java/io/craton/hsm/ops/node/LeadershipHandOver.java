@@ -2,6 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.core.admin.NodeCondition;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
 import io.craton.hsm.raft.replica.RaftNode;
@@ -38,9 +39,6 @@ final class LeadershipHandOver {
 
     /** The maximum number of target nodes to try. */
     private static final int MAX_ATTEMPTS = 3;
-
-    /** The lag in entries that still counts as caught up. A node's reported status can be three seconds old. */
-    private static final long MAX_LAG = 1_000;
 
     private final RaftNode raft;
     private final Function<GroupId, List<String>> members;
@@ -146,7 +144,7 @@ final class LeadershipHandOver {
                         .filter(it -> it.name().equals(group.toString()))
                         .anyMatch(it -> it.alive()
                                 && it.leader().equals(Optional.of(raft.name()))
-                                && it.appliedIndex() >= applied - MAX_LAG);
+                                && it.appliedIndex() >= applied - NodeCondition.MAX_LAG_ENTRIES);
     }
 
     private List<NodeDescription> describedNodes() {

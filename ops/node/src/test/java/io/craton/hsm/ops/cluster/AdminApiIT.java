@@ -90,7 +90,7 @@ class AdminApiIT {
             Reply refused = anonymous.get("/api/v1/cluster");
             assertThat(refused.status()).isEqualTo(401);
             assertThat(refused.at("/type").asText()).isEqualTo("urn:craton-hsm:problem:not-signed-in");
-            for (String check : List.of("live", "ready", "quorum", "self-test", "sealed")) {
+            for (String check : List.of("live", "ready", "quorum", "self-test", "sealed", "safe-to-stop")) {
                 await(check)
                         .atMost(SOON)
                         .until(() -> anonymous.get("/health/" + check).status() == 200);

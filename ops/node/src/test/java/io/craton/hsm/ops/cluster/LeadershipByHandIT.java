@@ -55,7 +55,10 @@ class LeadershipByHandIT {
             try (ApiClient drained = ApiClient.anonymous(cluster.home(), target)) {
                 assertThat(drained.get("/health/ready").status()).isEqualTo(503);
                 assertThat(drained.get("/health/live").status()).isEqualTo(200);
+                await().atMost(SOON)
+                        .until(() -> drained.get("/health/safe-to-stop").status() == 200);
             }
+            await().atMost(SOON).until(() -> api.get("/health/safe-to-stop").status() == 503);
             assertThat(api.put("/api/v1/groups/g1/leader", "{\"node\":\"" + target + "\"}")
                             .status())
                     .isEqualTo(409);

@@ -168,7 +168,7 @@ class ForeignRequestsTest {
     @Test
     void theListenerOfHealthChecksAnswersThemAndNothingElse() throws Exception {
         Javalin health = javalin("health.value.server.server");
-        assertThat(routes(health)).hasSize(5).allSatisfy(route -> {
+        assertThat(routes(health)).hasSize(6).allSatisfy(route -> {
             assertThat(route.method()).isEqualTo(HandlerType.GET);
             assertThat(route.path()).startsWith("/health/");
         });
