@@ -22,7 +22,7 @@ train_aot_cache() {
     if ! (
         home=$scratch/c
         umask 077
-        create_cluster_files "$home" 127.0.0.1 127.0.0.1
+        change_home prepare 2
         # Fewer PIN iterations exercise the same code in less time.
         echo "crypto.pin-iterations = 100000" | tee -a "$home"/n*/node.conf
         # This node does not contribute to the cache.
@@ -30,9 +30,6 @@ train_aot_cache() {
         export AOT_CACHE_OUTPUT=$scratch/node.aot
         start_process n1
         await_serving
-        write_client_files "$home" "$module"
-        create_pin "$home/so.pin"
-        create_pin "$home/user.pin"
         CRATON_HSM_CONFIG=$home/client.conf "$token_tool" init --module "$module" --label training \
             --so-pin-file "$home/so.pin" --user-pin-file "$home/user.pin"
         (train_admin_cache "$scratch/admin.aot")

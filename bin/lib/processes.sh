@@ -1,5 +1,19 @@
 # Starts, monitors and stops the processes of the nodes in $home. Sourced by bin/craton.
 
+# Prints the names of the nodes in directory $1, in order.
+cluster_nodes() {
+    local conf
+    for conf in "$1"/n*/node.conf; do
+        [ -e "$conf" ] && basename "$(dirname "$conf")"
+    done
+    return 0
+}
+
+# Runs step $1 of the setup program's command "home" with the value $2.
+change_home() {
+    setup_program home --home "$home" --module "$module" -- "$@"
+}
+
 check_name() {
     [ -e "$home/$1/node.conf" ] && return 0
     local names

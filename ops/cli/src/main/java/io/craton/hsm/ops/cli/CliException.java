@@ -24,7 +24,7 @@ public final class CliException extends Exception {
         return kind.equals(expected);
     }
 
-    int exitCode() {
+    public int exitCode() {
         return exitCode;
     }
 }

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A text table whose columns are as wide as their content. */
-final class TextTable {
+public final class TextTable {
     private final List<List<String>> rows = new ArrayList<>();
 
-    TextTable(String... headings) {
+    public TextTable(String... headings) {
         rows.add(List.of(headings));
     }
 
-    TextTable row(String... cells) {
+    public TextTable row(String... cells) {
         List<String> plain = new ArrayList<>();
         for (String cell : cells) {
             plain.add(cell.isEmpty() ? "-" : PlainText.of(cell));

@@ -37,6 +37,10 @@ final class ChaosCluster implements AutoCloseable {
     /** A leaving node gets 30 seconds to hand over its work, and each group removes it separately. */
     private static final Duration LEAVING = Duration.ofSeconds(90);
 
+    /** Runs a node in the directory that is meant to be copied to its machine. Added nodes inherit these settings. */
+    private static final String IN_PLACE =
+            "node.data-directory = data\ngateway.socket = gateway.sock\nstatus.socket = status.sock\n";
+
     /** The directory for node logs and client output. */
     static final Path LOGS = Path.of("target/chaos-logs");
 
@@ -94,9 +98,11 @@ final class ChaosCluster implements AutoCloseable {
         all().forEach(node -> init.add(network.address(node)));
         Shell.run(Map.of("CRATON_HOME", home.toString()), init.toArray(String[]::new));
         for (int node : all()) {
+            Files.createFile(
+                    Files.createDirectories(home(node).resolve("data/raft")).resolve("founding"));
             Files.writeString(
                     home(node).resolve("node.conf"),
-                    "limits { start-seconds = " + SERVING.toSeconds() + " }\ncrypto.pin-iterations = "
+                    IN_PLACE + "limits { start-seconds = " + SERVING.toSeconds() + " }\ncrypto.pin-iterations = "
                             + PinWrap.MIN_ITERATIONS + "\n",
                     StandardOpenOption.APPEND);
         }
@@ -134,6 +140,7 @@ final class ChaosCluster implements AutoCloseable {
         Path data = home(node);
         words(node);
         try {
+            Files.createDirectories(data.resolve("log"));
             ProcessBuilder builder = new ProcessBuilder(network.command(
                             node,
                             "setsid",
@@ -286,7 +293,7 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     private void administer(int from, int asked, String... command) {
-        Path operator = home.resolve("operators/demo");
+        Path operator = home.resolve("operators/cluster-admin");
         List<String> words = new ArrayList<>(List.of(
                 Repository.resolve("bin/craton-admin").toString(),
                 "--endpoint",

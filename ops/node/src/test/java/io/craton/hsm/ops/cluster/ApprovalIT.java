@@ -21,8 +21,8 @@ class ApprovalIT {
     @Test
     void executesAChangeOnceAfterAnotherOperatorApprovedItOnAnotherNode() {
         TestCluster cluster = TestCluster.shared();
-        cluster.makeOperator("requester", "approvers");
-        cluster.makeOperator("approver", "approvers");
+        cluster.makeOperator("requester", "approving-officers");
+        cluster.makeOperator("approver", "approving-officers");
         cluster.makeOperator("reset-subject", "viewers");
         try (ApiClient requester = ApiClient.operator(cluster.home(), TestCluster.APPROVING, "requester");
                 ApiClient approver = ApiClient.operator(cluster.home(), "n2", "approver");

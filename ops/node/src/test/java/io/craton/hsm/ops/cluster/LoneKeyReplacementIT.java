@@ -2,8 +2,6 @@ package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.Repository;
-import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.node.ClusteredNode;
 import java.io.IOException;
@@ -33,12 +31,7 @@ class LoneKeyReplacementIT {
     @BeforeEach
     void startNode() throws Exception {
         home = Files.createTempDirectory(Path.of("/tmp"), "craton-lone");
-        Path script = Files.writeString(
-                home.resolve("make.sh"),
-                "set -euo pipefail; umask 077; home=" + home + "; die() { echo \"$*\" >&2; exit 1; }; . '"
-                        + Repository.resolve("bin/lib/cluster-files.sh")
-                        + "'; create_cluster_files \"$home\" 127.0.0.1");
-        Shell.run("bash", script.toString());
+        TestCluster.changeFiles(home, "prepare", "1");
         Files.createDirectories(home.resolve("n1/data"));
         node = start();
     }

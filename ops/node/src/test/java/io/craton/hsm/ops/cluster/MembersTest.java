@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.Repository;
-import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.node.ClusteredNode;
 import io.craton.hsm.ops.node.NodeStartException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +38,7 @@ class MembersTest {
     @BeforeEach
     void startThreeNodes() throws Exception {
         home = Files.createTempDirectory(Path.of("/tmp"), "craton-members");
-        sourced("create_cluster_files \"$home\" 127.0.0.1 127.0.0.1 127.0.0.1");
+        TestCluster.changeFiles(home, "prepare", "3");
         List.of("n1", "n2", "n3").parallelStream().forEach(this::start);
         awaitServing("n1", "n2", "n3");
     }
@@ -61,7 +58,7 @@ class MembersTest {
         assertThat(removal("n2", "n3", false).body()).contains("removing n3 leaves 2 voters; both must be up");
         assertThat(removal("n2", "n9", true).body()).contains("no member is named n9");
 
-        sourced("create_new_node n4 127.0.0.1");
+        TestCluster.changeFiles(home, "add", "127.0.0.1");
         start("n4");
         assertThat(running.get("n4")).isNotNull().matches(node -> !node.serving(), "waits to be added");
         assertThat(add("n2", "n4").status()).isEqualTo(200);
@@ -160,20 +157,6 @@ class MembersTest {
                     "/api/v1/nodes",
                     "{\"name\":\"%s\",\"host\":\"%s\",\"raftPort\":%s,\"actorPort\":%s}"
                             .formatted(node, line.group(1), line.group(2), line.group(3)));
-        }
-    }
-
-    /** Runs a function from the scripts that create a cluster's files. */
-    private void sourced(String script) {
-        try {
-            Path file = Files.writeString(
-                    home.resolve("make.sh"),
-                    "set -euo pipefail; umask 077; home=" + home + "; die() { echo \"$*\" >&2; exit 1; }; . '"
-                            + Repository.resolve("bin/lib/cluster-files.sh") + "'; . '"
-                            + Repository.resolve("bin/lib/members.sh") + "'; " + script);
-            Shell.run("bash", file.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

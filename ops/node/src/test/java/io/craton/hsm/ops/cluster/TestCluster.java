@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.Shell;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.ops.NativeProgram;
 import io.craton.hsm.ops.status.ClusterHome;
@@ -63,7 +64,7 @@ final class TestCluster implements AutoCloseable {
     static final String APPROVING = "n3";
 
     private static final String APPROVERS =
-            "admin.operators.roles += { group = \"ou=approvers\", roles = [ approver, security-officer ] }\n";
+            "admin.operators.roles += { group = \"ou=approving-officers\", roles = [ approver, security-officer ] }\n";
 
     /** The meta group and the token groups. */
     private static final int GROUPS = 4;
@@ -299,7 +300,7 @@ final class TestCluster implements AutoCloseable {
             throws IOException {
         Path prepared = home.resolve("prepared");
         if (!Files.exists(prepared)) {
-            makeFiles(nodes);
+            changeFiles(home, "prepare", String.valueOf(nodes));
             checkPinsFaster(nodes);
             if (preparation != null) {
                 preparation.prepare(home);
@@ -315,11 +316,17 @@ final class TestCluster implements AutoCloseable {
         return Files.exists(program) ? program : NativeProgram.compile(name, directory, flags);
     }
 
-    private void makeFiles(int nodes) {
-        sourced(
-                "create_cluster_files \"$1\" $(yes 127.0.0.1 | head -n \"$2\")",
-                home.toString(),
-                String.valueOf(nodes));
+    /** Creates the files of a cluster ({@code prepare NODES}) or of one more node ({@code add HOST}); starts nothing. */
+    static void changeFiles(Path home, String step, String value) {
+        Shell.run(
+                Map.of("CRATON_HOME", home.toString(), "CRATON_NO_BUILD", "1"),
+                Repository.resolve("bin/craton").toString(),
+                "home",
+                "--module",
+                Repository.resolve("pkcs11-gateway/target/native/libcraton_hsm.so")
+                        .toString(),
+                step,
+                value);
     }
 
     /** Tests log in hundreds of times. */
@@ -337,9 +344,8 @@ final class TestCluster implements AutoCloseable {
         makeOperator(name, "administrators");
     }
 
-    /** Holds the lock of {@code bin/craton}, because other tests may change the records of the authority at the same time. */
     void makeOperator(String name, String group) {
-        sourced("exec 9<\"$1\"; flock 9; create_operator \"$1/operators\" \"$2\" \"$3\"", home.toString(), name, group);
+        craton("operator-certificate", "--group", group, name);
     }
 
     /** The password of the break-glass account. */
@@ -387,17 +393,6 @@ final class TestCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Runs a function from the script that creates a cluster's files. */
-    private void sourced(String script, String... arguments) {
-        String whole = "set -euo pipefail; umask 077; die() { echo \"$*\" >&2; exit 1; }; . '"
-                + Repository.resolve("bin/lib/cluster-files.sh") + "'; " + script;
-        run(
-                Map.of(),
-                COMMAND_DEADLINE,
-                Stream.concat(Stream.of("bash", "-c", whole, "bash"), Stream.of(arguments))
-                        .toArray(String[]::new));
     }
 
     /** The URL of a node's console, from its configuration in {@code home}. */

@@ -50,6 +50,9 @@ class ApprovedModeIT {
                 "bin",
                 "ops/cli/target/lib",
                 "ops/cli/target/classpath",
+                "ops/setup/target/lib",
+                "ops/setup/target/classpath",
+                "ops/packaging/jvm",
                 "ops/node/target/lib",
                 "ops/node/target/classpath",
                 "crypto-backend/target/backends",
@@ -57,7 +60,7 @@ class ApprovedModeIT {
                 "pkcs11-gateway/target/native/craton-token")) {
             copy(Repository.resolve(part), program.resolve(part));
         }
-        for (String target : List.of("ops/cli/target", "ops/node/target")) {
+        for (String target : List.of("ops/cli/target", "ops/setup/target", "ops/node/target")) {
             try (Stream<Path> built = Files.list(Repository.resolve(target))) {
                 for (Path jar : built.filter(file -> file.toString().matches(".*\\.(jar|aot)"))
                         .toList()) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
@@ -25,10 +26,13 @@ class InitIT {
         String said = commands.craton("init", "192.0.2.11", "192.0.2.12", "n3.example.org")
                 .succeeds()
                 .out();
-        assertThat(said).contains("192.0.2.12: n2/ cluster.key ca/ca.pem ca/ca.crl", "bin/craton node --config");
+        assertThat(said).contains("192.0.2.12: " + commands.home().resolve("n2"), "craton-hsm install --new-cluster");
         for (String node : List.of("n1", "n2", "n3")) {
             Path configuration = commands.home().resolve(node).resolve("node.conf");
             assertThat(Files.readString(configuration)).contains("host = n3.example.org, raft-port = 7101");
+            // This machine does not have the directory for the sockets of an installed node.
+            Files.writeString(
+                    configuration, "gateway.socket = g.sock\nstatus.socket = s.sock\n", StandardOpenOption.APPEND);
             commands.craton("node", "--config", configuration.toString(), "--check")
                     .succeeds();
         }
@@ -37,6 +41,11 @@ class InitIT {
                         .err())
                 .contains("a cluster already exists in");
         assertThat(commands.craton("up").fails(1).err()).contains("run on separate machines");
+        assertThat(commands.craton("env").succeeds().out().replace("\\,", ","))
+                .contains(
+                        "=https://192.0.2.11:7103,https://192.0.2.12:7103,https://n3.example.org:7103\n",
+                        "CRATON_ADMIN_KEY=" + commands.home().resolve("operators/cluster-admin.key"))
+                .doesNotContain("127.0.0.1", "user.pin", "client.conf");
     }
 
     @Test
@@ -55,10 +64,10 @@ class InitIT {
         assertThat(list.isRevoked(other)).isFalse();
 
         Path operators = commands.home().resolve("operators");
-        commands.craton("certificate", "revoke", "--operator", "demo").succeeds();
+        commands.craton("certificate", "revoke", "--operator", "cluster-admin").succeeds();
         X509CRL formerOperators = list(operators.resolve("operators.crl"));
-        assertThat(formerOperators.isRevoked(
-                        PemFiles.certificates(operators.resolve("demo.pem")).getFirst()))
+        assertThat(formerOperators.isRevoked(PemFiles.certificates(operators.resolve("cluster-admin.pem"))
+                        .getFirst()))
                 .isTrue();
         assertThat(formerOperators.isRevoked(
                         PemFiles.certificates(operators.resolve("auditor.pem")).getFirst()))

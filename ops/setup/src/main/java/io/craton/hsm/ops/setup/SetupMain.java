@@ -1,19 +1,82 @@
 package io.craton.hsm.ops.setup;
 
+import com.typesafe.config.ConfigException;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.cli.CliException;
+import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramVersion;
+import io.craton.hsm.ops.setup.commands.CaCommands;
+import io.craton.hsm.ops.setup.commands.CertificateCommands;
+import io.craton.hsm.ops.setup.commands.ClientCertificateCommand;
+import io.craton.hsm.ops.setup.commands.HomeCommand;
+import io.craton.hsm.ops.setup.commands.InitCommand;
+import io.craton.hsm.ops.setup.commands.InstallCommand;
+import io.craton.hsm.ops.setup.commands.OperatorCertificateCommand;
+import io.craton.hsm.ops.setup.files.SetupException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
 
-/** Entry point of the setup program. */
+/** Entry point of the setup program. The system property {@code craton.command} is its name in messages. */
 @Command(
         name = "craton-hsm",
         mixinStandardHelpOptions = true,
         versionProvider = ProgramVersion.class,
+        scope = ScopeType.INHERIT,
         description = "Creates and extends a Craton HSM cluster.")
 public final class SetupMain {
     private SetupMain() {}
 
+    /** The commands by name, in the order shown in the help. */
+    private static Map<String, Class<?>> commands() {
+        Map<String, Class<?>> commands = new LinkedHashMap<>();
+        commands.put("init", InitCommand.class);
+        commands.put("install", InstallCommand.class);
+        commands.put("client-certificate", ClientCertificateCommand.class);
+        commands.put("operator-certificate", OperatorCertificateCommand.class);
+        commands.put("certificate", CertificateCommands.class);
+        commands.put("ca", CaCommands.class);
+        commands.put("home", HomeCommand.class);
+        return commands;
+    }
+
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new SetupMain()).execute(arguments));
+        System.exit(commandLine(arguments).execute(arguments));
+    }
+
+    /** Builds only the command that {@code arguments} name, or all if they name none, because building takes time. */
+    public static CommandLine commandLine(String... arguments) {
+        CommandLine line = new CommandLine(new SetupMain());
+        line.setCommandName(System.getProperty("craton.command", line.getCommandName()));
+        Map<String, Class<?>> commands = commands();
+        Class<?> named = arguments.length == 0 ? null : commands.get(arguments[0]);
+        commands.values().stream()
+                .filter(type -> named == null || type == named)
+                .forEach(line::addSubcommand);
+        return line.setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
+                .setParameterExceptionHandler((failure, _) -> report(failure, failure.getCommandLine()))
+                .setExecutionExceptionHandler((failure, command, _) -> report(failure, command));
+    }
+
+    private static int report(Exception failure, CommandLine command) {
+        String message = switch (failure) {
+            case ParameterException _ ->
+                failure.getMessage() + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
+            case SetupException _, TlsFilesException _, ConfigException _, CliException _ ->
+                String.valueOf(failure.getMessage());
+            default -> failure.toString();
+        };
+        String program = command.getCommandSpec().root().name();
+        command.getErr().println(program.substring(program.lastIndexOf('/') + 1) + ": " + message);
+        command.getErr().flush();
+        return switch (failure) {
+            case ParameterException _ -> ExitCode.USAGE;
+            case CliException refused -> refused.exitCode();
+            default -> ExitCode.FAILED;
+        };
     }
 }

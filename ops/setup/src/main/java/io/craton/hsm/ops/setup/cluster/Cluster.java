@@ -73,22 +73,35 @@ public final class Cluster implements AutoCloseable {
 
     /** The configurations of the known nodes. */
     public List<NodeConf> nodes() {
-        return layout.nodes().stream()
-                .map(name -> NodeConf.read(NodeFile.CONFIGURATION.in(layout.nodeDirectory(name))))
-                .toList();
+        return layout.nodes().stream().map(this::node).toList();
     }
 
     /** The configuration of the first known node, which new nodes take their settings from. */
     public NodeConf model() {
         return layout.nodes().stream()
                 .findFirst()
-                .map(name -> NodeConf.read(NodeFile.CONFIGURATION.in(layout.nodeDirectory(name))))
+                .map(this::node)
                 .orElseThrow(() -> new SetupException("no node is configured for the CAs in " + layout.secrets()));
+    }
+
+    /** @throws SetupException unless the node is known */
+    public NodeConf node(String name) {
+        List<String> names = layout.nodes();
+        if (!names.contains(name)) {
+            throw new SetupException(
+                    "no node " + name + " in " + layout.secrets() + "; the nodes are: " + String.join(" ", names));
+        }
+        return NodeConf.read(NodeFile.CONFIGURATION.in(layout.nodeDirectory(name)));
     }
 
     /** Whether all nodes run in a {@link Home} on the loopback address. */
     public boolean isDemo() {
         return layout instanceof Home && model().self().host().equals(Node.LOOPBACK);
+    }
+
+    /** The default lifetime of a node's certificate. */
+    public Duration nodeLifetime() {
+        return isDemo() ? Lifetimes.DEMO : Lifetimes.NODE;
     }
 
     /** The certificate that a known node was given last. */
@@ -111,14 +124,14 @@ public final class Cluster implements AutoCloseable {
         }
         Map<NodeFile, byte[]> files = certify(node, key);
         files.put(NodeFile.CONFIGURATION, model.forNewNode(members, node).text().getBytes(UTF_8));
+        SafeFiles.delete(NodeFile.PRIVATE_KEY.in(layout.nodeDirectory(node.name())));
         store(node.name(), files);
         return files;
     }
 
     /** Issues a certificate for the node's name and host. Returns it with the CAs' files and fresh revocation lists. */
     Map<NodeFile, byte[]> certify(Node node, PublicKey key) {
-        List<String> hosts = Stream.of(node.name(), node.host()).distinct().toList();
-        X509Certificate certificate = issueNode(node.name(), hosts, key, Lifetimes.NODE);
+        X509Certificate certificate = issueNode(node.name(), node.certified(), key, Lifetimes.NODE);
         renewLists();
         Map<NodeFile, byte[]> files = published();
         files.put(NodeFile.CERTIFICATE, Pem.of(certificate));
@@ -192,7 +205,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Updates the copies of the CAs' files in the nodes' directories. */
-    private void distribute() {
+    void distribute() {
         Map<NodeFile, byte[]> current = published();
         for (String node : layout.nodes()) {
             Path directory = layout.nodeDirectory(node);

@@ -40,7 +40,6 @@ public record Home(Path directory) implements Layout {
         return SafeFiles.list(directory).stream()
                 .filter(entry -> Files.exists(NodeFile.CONFIGURATION.in(entry)))
                 .map(entry -> entry.getFileName().toString())
-                .filter(name -> name.startsWith("n"))
                 .toList();
     }
 

@@ -114,6 +114,10 @@ public record Installation(
         } else {
             SafeFiles.delete(dataDirectory.resolve("raft/founding"));
         }
+        if (!Files.isDirectory(sockets)) {
+            // systemd creates it when the service starts, but "node --check" needs it before that.
+            SafeFiles.directory(sockets, new Access(true, user));
+        }
         Path client = configuration.resolve("client.conf");
         if (!Files.exists(client)) {
             String socket = conf.path("gateway.socket", configuration).toString();

@@ -23,6 +23,11 @@ public sealed interface Layout permits Home, Installation {
     /** The directory with a node's configuration and certificate. For a node on another machine, it has copies. */
     Path nodeDirectory(String name);
 
+    /** Where the directories of former nodes are kept. */
+    default Path removed() {
+        return secrets().resolve("removed");
+    }
+
     /** The access to a file in a {@link #nodeDirectory}. */
     Access access(NodeFile file, Path nodeDirectory);
 }

@@ -7,14 +7,18 @@ import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Pem;
 import io.craton.hsm.ops.setup.pki.Purpose;
+import io.craton.hsm.ops.setup.pki.Subject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Creates the CAs, the cluster key, the first operators and the files of the first nodes of a cluster. */
 public final class NewCluster {
@@ -40,7 +44,7 @@ public final class NewCluster {
         SafeFiles.directory(installation.secrets(), Access.PRIVATE);
         try (Cluster cluster = new Cluster(installation, InstantSource.system())) {
             installation.requireUnused();
-            createAuthorities(cluster);
+            createAuthorities(cluster, cluster.listEnd());
             createFirstOperators(cluster);
             Path key = NodeFile.CLUSTER_KEY.in(installation.configuration());
             byte[] clusterKey = Files.exists(key) ? SafeFiles.read(key) : random(KEY_BYTES);
@@ -49,9 +53,95 @@ public final class NewCluster {
         }
     }
 
-    private static void createAuthorities(Cluster cluster) {
+    /**
+     * Creates a cluster whose nodes run on other machines, with the {@link Operators#FIRST} operators. Each node's
+     * directory has the layout of {@code /etc/craton-hsm}.
+     */
+    public static void onSeveralMachines(Home home, String name, List<Node> nodes) {
+        boolean created = create(home, name, cluster -> {
+            createAuthorities(cluster, cluster.listEnd());
+            createFirstOperators(cluster);
+            byte[] key = random(KEY_BYTES);
+            List<Member> members = nodes.stream().map(Node::member).toList();
+            for (Node node : nodes) {
+                NodeConf conf = NodeConf.installed(name, members, node, Installation.system(null));
+                cluster.store(node.name(), files(cluster, node, conf, key));
+            }
+        });
+        if (!created) {
+            throw new SetupException("a cluster already exists in " + home.directory());
+        }
+    }
+
+    /** Creates a cluster on the loopback address with the operators "demo" and "auditor", unless one exists. */
+    static void demo(Home home, int size) {
+        String name = randomName();
+        create(home, name, cluster -> {
+            createAuthorities(cluster, cluster.now().plus(Lifetimes.DEMO).plus(Lifetimes.LIST_MARGIN));
+            Operators operators = new Operators(cluster);
+            operators.issue(new Subject("demo", List.of("administrators")), Lifetimes.DEMO);
+            operators.issue(new Subject("auditor", List.of("auditors")), Lifetimes.DEMO);
+            // No password, because the key file next to it has none either.
+            operators.exportPkcs12("demo", new char[0]);
+            SafeFiles.write(home.directory().resolve("cluster.key"), random(KEY_BYTES), Access.PRIVATE);
+            int first = LocalPorts.freeBlock(List.of());
+            List<Node> nodes = IntStream.range(0, size)
+                    .mapToObj(i -> Node.demo("n" + (i + 1), new Ports(first + i * Ports.COUNT)))
+                    .toList();
+            List<Member> members = nodes.stream().map(Node::member).toList();
+            for (Node node : nodes) {
+                Path data = home.nodeDirectory(node.name()).resolve("data");
+                SafeFiles.directory(home.nodeDirectory(node.name()), Access.PRIVATE);
+                SafeFiles.directory(data, Access.PRIVATE);
+                Installation.markFounding(data, Access.PRIVATE);
+                NewNodes.inPlace(cluster, node, NodeConf.demo(name, members, node), Lifetimes.DEMO);
+            }
+        });
+    }
+
+    /** Returns false if a cluster exists. An interrupted earlier attempt is started from scratch. */
+    private static boolean create(Home home, String name, Consumer<Cluster> content) {
+        Path begun = home.directory().resolve("cluster.name.begun");
+        if (Files.exists(home.nameFile())) {
+            return false;
+        }
+        requireEmpty(home, begun);
+        SafeFiles.directory(home.directory(), Access.PRIVATE);
+        try (Cluster cluster = new Cluster(home, InstantSource.system())) {
+            if (Files.exists(home.nameFile())) {
+                return false;
+            }
+            SafeFiles.write(begun, name + "\n", Access.PRIVATE);
+            generated(home).forEach(SafeFiles::delete);
+            content.accept(cluster);
+            SafeFiles.move(begun, home.nameFile());
+            return true;
+        }
+    }
+
+    /** Only what an interrupted attempt has left may be deleted. */
+    private static void requireEmpty(Home home, Path begun) {
+        List<Path> present = generated(home);
+        if (present.stream().anyMatch(entry -> Files.exists(entry.resolve("data/raft/identity")))) {
+            throw new SetupException(home.directory()
+                    + " contains node data but no cluster.name; refusing to overwrite it with a new cluster");
+        }
+        if (!present.isEmpty() && !Files.exists(begun) && !Files.exists(home.nameFile())) {
+            throw new SetupException(
+                    present.getFirst() + " exists but cluster.name does not; move it away or use another directory");
+        }
+    }
+
+    private static List<Path> generated(Home home) {
+        return SafeFiles.list(home.directory()).stream()
+                .filter(entry -> entry.getFileName().toString().matches("ca|operators|applications|cluster\\.key|n\\d+")
+                        || Files.exists(NodeFile.CONFIGURATION.in(entry)))
+                .toList();
+    }
+
+    private static void createAuthorities(Cluster cluster, Instant listEnd) {
         for (Purpose purpose : Purpose.values()) {
-            cluster.authority(purpose).create(cluster.listEnd());
+            cluster.authority(purpose).create(listEnd);
         }
     }
 

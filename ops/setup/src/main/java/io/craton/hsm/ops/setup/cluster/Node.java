@@ -1,15 +1,18 @@
 package io.craton.hsm.ops.setup.cluster;
 
 import io.craton.hsm.ops.setup.files.SetupException;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A node whose files are to be created. The constructor checks the values, so they are safe in file names,
  * configurations and certificates.
  *
  * @param host the IPv4 address or DNS name at which other nodes reach it
+ * @param aliases further addresses or DNS names for its certificate
  */
-public record Node(String name, String host, Ports ports) {
+public record Node(String name, String host, Ports ports, List<String> aliases) {
     /** The host of the nodes of a demo cluster. */
     public static final String LOOPBACK = "127.0.0.1";
 
@@ -20,12 +23,26 @@ public record Node(String name, String host, Ports ports) {
         if (!isName(name)) {
             throw new SetupException("a node's name must have 1 to 32 lower-case letters, digits and hyphens");
         }
-        if (!isHost(host)) {
+        aliases = List.copyOf(aliases);
+        if (!isHost(host) || !aliases.stream().allMatch(Node::isHost)) {
             throw new SetupException("a node's host must be an IPv4 address or a DNS name");
         }
         if (ports.first() < 1 || ports.first() > 65536 - Ports.COUNT) {
             throw new SetupException("a node's first port must be between 1 and " + (65536 - Ports.COUNT));
         }
+    }
+
+    public Node(String name, String host, Ports ports) {
+        this(name, host, ports, List.of());
+    }
+
+    static Node demo(String name, Ports ports) {
+        return new Node(name, LOOPBACK, ports, List.of("localhost"));
+    }
+
+    /** The subject alternative names of its certificate. */
+    List<String> certified() {
+        return Stream.concat(Stream.of(name, host), aliases.stream()).distinct().toList();
     }
 
     /** Whether {@code text} is valid as the name of a node or of a cluster. */

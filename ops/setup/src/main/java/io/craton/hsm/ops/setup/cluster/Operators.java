@@ -75,6 +75,10 @@ public final class Operators {
         X509Certificate certificate =
                 PemFiles.certificates(certificateFile(name)).getFirst();
         ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        // The JDK has no other way to set these. Without a password, iterations only cost time.
+        for (String count : List.of("macIterationCount", "keyPbeIterationCount", "certPbeIterationCount")) {
+            System.setProperty("keystore.pkcs12." + count, password.length == 0 ? "2048" : "200000");
+        }
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);

@@ -1,0 +1,157 @@
+package io.craton.hsm.ops.setup.commands;
+
+import io.craton.hsm.ops.setup.cluster.Cluster;
+import io.craton.hsm.ops.setup.cluster.Home;
+import io.craton.hsm.ops.setup.cluster.NodeCertificates;
+import io.craton.hsm.ops.setup.cluster.NodeFile;
+import io.craton.hsm.ops.setup.files.SetupException;
+import io.craton.hsm.ops.setup.pki.Purpose;
+import io.craton.hsm.ops.setup.pki.RevocationListFile;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code certificate}: the certificates of nodes, and the revocation lists. */
+@Command(
+        name = "certificate",
+        description = "List certificates, renew or revoke those of nodes, and renew the revocation lists.",
+        footer = {
+            "%nExamples:",
+            "  ${ROOT-COMMAND-NAME} certificate list",
+            "  ${ROOT-COMMAND-NAME} certificate renew --all",
+            "  ${ROOT-COMMAND-NAME} certificate revoke --removed n3"
+        },
+        subcommands = {CertificateList.class, CertificateCommands.Renew.class, CertificateCommands.Revoke.class})
+public final class CertificateCommands {
+    private CertificateCommands() {}
+
+    @Command(
+            name = "renew",
+            description = {
+                "Create new keys and certificates for nodes, and renew the revocation lists.",
+                "After \"ca add\", the new CA issues them. No restart is needed."
+            })
+    static final class Renew extends FilesCommand {
+        /** Nodes on this machine reload changed files within this time. */
+        private static final Duration RELOAD = Duration.ofSeconds(6);
+
+        @Parameters(paramLabel = "NODE", description = "The nodes to renew.")
+        private List<String> nodes = new ArrayList<>();
+
+        @Option(names = "--all", description = "Renew all nodes.")
+        private boolean all;
+
+        @Option(names = "--lists", description = "Renew only the revocation lists.")
+        private boolean lists;
+
+        @Option(
+                names = "--new-ca",
+                description = "Also replace the CA: run \"ca add\", renew all nodes and run \"ca drop\". All nodes must"
+                        + " be on this machine.")
+        private boolean newCa;
+
+        @Option(names = "--days", paramLabel = "N", description = "Lifetime (default: 365; 3650 in a demo cluster).")
+        private @Nullable Integer days;
+
+        @Override
+        void run() throws InterruptedException {
+            if (Stream.of(!nodes.isEmpty(), all, lists, newCa).filter(on -> on).count() != 1) {
+                throw usage("specify either the nodes to renew, --all, --lists or --new-ca");
+            }
+            try (Cluster cluster = open()) {
+                Duration lifetime = lifetime(days, cluster.nodeLifetime());
+                List<String> names = nodes.isEmpty() ? cluster.layout().nodes() : nodes;
+                if (lists) {
+                    renewLists(cluster);
+                } else if (newCa) {
+                    replaceAuthority(cluster, lifetime);
+                } else {
+                    renew(cluster, names, lifetime);
+                }
+                printDelivery(cluster, names);
+            }
+        }
+
+        private void renewLists(Cluster cluster) {
+            List<Purpose> renewed = cluster.renewLists();
+            if (renewed.isEmpty()) {
+                throw new SetupException("no CA has a key and a revocation list in "
+                        + cluster.layout().secrets());
+            }
+            for (Purpose purpose : renewed) {
+                Path file = cluster.authority(purpose).revocationListFile();
+                print("Renewed " + file + ", valid until "
+                        + date(RevocationListFile.read(file).expires()) + ".");
+            }
+        }
+
+        private void renew(Cluster cluster, List<String> names, Duration lifetime) {
+            new NodeCertificates(cluster).renew(names, lifetime);
+            for (String name : names) {
+                X509Certificate renewed = cluster.certificateOf(name);
+                print("Renewed " + NodeFile.CERTIFICATE.in(cluster.layout().nodeDirectory(name))
+                        + " and node.key, issued by "
+                        + renewed.getIssuerX500Principal().getName()
+                        + " and valid until " + date(renewed.getNotAfter().toInstant()) + ".");
+            }
+        }
+
+        private void replaceAuthority(Cluster cluster, Duration lifetime) throws InterruptedException {
+            List<String> names = cluster.layout().nodes();
+            if (cluster.layout() instanceof Home ? !cluster.isDemo() : names.size() > 1) {
+                throw new SetupException("the nodes run on separate machines: run 'ca add', 'certificate renew' and"
+                        + " 'ca drop' one by one, and copy the files to the nodes after each step"
+                        + " (see docs/operate/cluster.md)");
+            }
+            NodeCertificates certificates = new NodeCertificates(cluster);
+            print(CaCommands.added(certificates.addAuthority()));
+            Thread.sleep(RELOAD);
+            renew(cluster, names, lifetime);
+            Thread.sleep(RELOAD);
+            print(CaCommands.dropped(certificates.dropAuthority()));
+        }
+    }
+
+    @Command(
+            name = "revoke",
+            description = {
+                "Revoke the certificates of a node, so that the other nodes reject them.",
+                "Without --removed, the node's latest certificate stays valid. Install it first."
+            })
+    static final class Revoke extends FilesCommand {
+        @Parameters(paramLabel = "NAME", description = "The node.")
+        private String name = "";
+
+        @Option(names = "--removed", description = "The node has left the cluster: revoke its latest certificate too.")
+        private boolean removed;
+
+        @Option(names = "--operator", description = "NAME is an operator: the same as operator-certificate --revoke.")
+        private boolean operator;
+
+        @Override
+        void run() {
+            checkName(name, operator ? "an operator" : "a node");
+            try (Cluster cluster = open()) {
+                if (operator) {
+                    print(OperatorCertificateCommand.revoke(cluster, name));
+                } else if (removed || !cluster.layout().nodes().contains(name)) {
+                    new NodeCertificates(cluster).revokeAll(name);
+                    print("Revoked all certificates of " + name + ".");
+                } else {
+                    new NodeCertificates(cluster).revokeEarlier(name);
+                    print("Revoked all earlier certificates of " + name + ". The current one in "
+                            + NodeFile.CERTIFICATE.in(cluster.layout().nodeDirectory(name))
+                            + " stays valid; --removed revokes it too.");
+                }
+                printDelivery(cluster);
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.craton.hsm.ops.setup.commands;
+
+import io.craton.hsm.ops.setup.cluster.Applications;
+import io.craton.hsm.ops.setup.cluster.Cluster;
+import io.craton.hsm.ops.setup.cluster.Lifetimes;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code client-certificate}: the files of an application on another machine. */
+@Command(
+        name = "client-certificate",
+        description = {
+            "Issue, renew or revoke the certificate of an application on another machine.",
+            "Creates a key, a certificate and a client configuration, and prints how to use them. Running it again"
+                    + " replaces the files. The old certificate stays valid until it expires, so use --revoke first if"
+                    + " you want to withdraw access to a slot."
+        },
+        footer = {
+            "%nExamples:",
+            "  ${ROOT-COMMAND-NAME} client-certificate --slots 0,2 web",
+            "  ${ROOT-COMMAND-NAME} client-certificate --revoke web"
+        })
+public final class ClientCertificateCommand extends FilesCommand {
+    private static final String SLOT = "([0-9]|[1-5][0-9]|6[0-3])";
+
+    private static final String ISSUED = """
+            Issued a certificate for the application %s, valid until %s and for %s.
+            Copy these files from %s to the application's machine:
+              client.conf client.pem client.key ca.pem
+            Install the PKCS#11 module there and set CRATON_HSM_CONFIG to the path of client.conf.
+            The application will connect to: %s
+            """;
+
+    @Parameters(paramLabel = "NAME", description = "The application.")
+    private String name = "";
+
+    @Option(
+            names = "--slots",
+            paramLabel = "all|N,N...",
+            description = "The slots that the application can access (default: those of its previous certificate, or"
+                    + " slot 0).")
+    private @Nullable String slots;
+
+    @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
+    private @Nullable Integer days;
+
+    @Option(names = "--revoke", description = "Revoke all certificates ever issued to the application.")
+    private boolean revoke;
+
+    @Override
+    void run() {
+        checkName(name, "an application");
+        if (revoke && (slots != null || days != null)) {
+            throw usage("--revoke cannot be combined with --slots or --days");
+        }
+        Optional<List<String>> chosen = Optional.ofNullable(slots).map(this::parseSlots);
+        Duration lifetime = lifetime(days, Lifetimes.APPLICATION);
+        try (Cluster cluster = open()) {
+            Applications applications = new Applications(cluster);
+            if (revoke) {
+                applications.revoke(name);
+                print("Revoked all certificates of " + name + ".");
+                printDelivery(cluster);
+                return;
+            }
+            List<String> granted = chosen.or(() -> applications.slotsOf(name)).orElse(List.of("0"));
+            X509Certificate issued = applications.issue(name, granted, lifetime);
+            print(ISSUED.formatted(
+                    name,
+                    date(issued.getNotAfter().toInstant()),
+                    granted.isEmpty()
+                            ? "all slots"
+                            : (granted.size() == 1 ? "slot " : "slots ") + String.join(",", granted),
+                    applications.directory(name),
+                    String.join(" ", applications.gateways())));
+        }
+    }
+
+    private List<String> parseSlots(String text) {
+        if (text.equals("all")) {
+            return List.of();
+        }
+        List<String> numbers = List.of(text.split(",", -1));
+        if (!numbers.stream().allMatch(number -> number.matches(SLOT))) {
+            throw usage("--slots must be 'all' or a comma-separated list of slot numbers from 0 to 63");
+        }
+        return numbers.stream().distinct().toList();
+    }
+}

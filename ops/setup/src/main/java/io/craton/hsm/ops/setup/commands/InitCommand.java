@@ -1,0 +1,103 @@
+package io.craton.hsm.ops.setup.commands;
+
+import io.craton.hsm.ops.setup.cluster.Home;
+import io.craton.hsm.ops.setup.cluster.Lifetimes;
+import io.craton.hsm.ops.setup.cluster.NewCluster;
+import io.craton.hsm.ops.setup.cluster.Node;
+import io.craton.hsm.ops.setup.cluster.Ports;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code init}: the files of a cluster on several machines, for copying by hand. */
+@Command(
+        name = "init",
+        description = {
+            "Create the files for a cluster on several machines, to copy them by hand.",
+            "Creates the CAs, the cluster key, four operators and one directory for each node, and prints the remaining"
+                    + " steps. Run it on a machine that is not a node: the directory has the keys of the CAs."
+        },
+        footer = {"%nExample:", "  ${ROOT-COMMAND-NAME} init --home cluster 192.0.2.11 192.0.2.12 192.0.2.13"})
+public final class InitCommand extends FilesCommand {
+    private static final String STEPS = """
+            Created cluster %s in %s. Remaining steps:
+
+            1. Install the package craton-hsm-node on each machine, and copy its directory there:
+            %s
+            2. On each machine, install the files, delete the copy and start the node:
+                 sudo craton-hsm install --new-cluster DIRECTORY && rm -r DIRECTORY
+                 sudo systemctl enable --now craton-hsm
+               The nodes must reach each other on ports %s and %s. Operators use %s and %s, applications %s.
+            3. Give each operator their two files from %2$s/operators:
+                 cluster-admin.pem, .key     nodes, backups and upgrades
+                 security-officer.pem, .key  tokens, operators and the cluster key
+                 crypto-officer.pem, .key    keys and other objects
+                 auditor.pem, .key           the audit log
+            4. As the security officer, sign in and create a token:
+                 craton-admin login --endpoint %s \\
+                   --ca %2$s/ca/ca.pem \\
+                   --certificate %2$s/operators/security-officer.pem \\
+                   --private-key %2$s/operators/security-officer.key
+                 craton-admin token init --slot 0 --label first
+                 craton-admin pin reset --slot 0
+            5. Issue a certificate for each application:
+                 %s client-certificate --home %2$s NAME
+            6. Keep %2$s on an encrypted disk, away from the nodes and their backups.
+               It has the cluster key, without which no backup can be restored, and the keys of the CAs.
+            7. Plan the renewals. Operators' certificates expire in %s days ("operator-certificate NAME").
+               The nodes' certificates expire in %s days, and the cluster then stops ("certificate renew --all").
+            """;
+
+    @Parameters(
+            paramLabel = "HOST",
+            description = "Three or five addresses or host names at which the nodes reach each other. n1 runs on the"
+                    + " first, n2 on the second, and so on.")
+    private List<String> hosts = new ArrayList<>();
+
+    @Override
+    void run() {
+        checkHosts();
+        Home home = requireHome();
+        Ports ports = Ports.STANDARD;
+        List<Node> nodes = IntStream.range(0, hosts.size())
+                .mapToObj(i -> new Node("n" + (i + 1), hosts.get(i), ports))
+                .toList();
+        String name = NewCluster.randomName();
+        NewCluster.onSeveralMachines(home, name, nodes);
+        print(STEPS.formatted(
+                name,
+                home.directory(),
+                nodes.stream()
+                        .map(node -> "     " + node.host() + ": " + home.nodeDirectory(node.name()))
+                        .collect(Collectors.joining("\n")),
+                ports.raft(),
+                ports.actor(),
+                ports.admin(),
+                ports.console(),
+                ports.gateway(),
+                hosts.stream()
+                        .map(host -> "https://" + host + ":" + ports.admin())
+                        .collect(Collectors.joining(",")),
+                program(),
+                Lifetimes.OPERATOR.toDays(),
+                Lifetimes.NODE.toDays()));
+    }
+
+    private void checkHosts() {
+        if (hosts.size() != 3 && hosts.size() != 5) {
+            throw usage("init requires three or five hosts, not " + hosts.size());
+        }
+        for (String host : hosts) {
+            if (!Node.isHost(host) || Node.isLocal(host)) {
+                throw usage(host + " is not an address or host name that other machines can reach");
+            }
+        }
+        if (hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).distinct().count() != hosts.size()) {
+            throw usage("a host is listed twice");
+        }
+    }
+}

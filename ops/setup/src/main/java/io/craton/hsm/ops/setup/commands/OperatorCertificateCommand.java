@@ -1,0 +1,146 @@
+package io.craton.hsm.ops.setup.commands;
+
+import io.craton.hsm.ops.cli.CliException;
+import io.craton.hsm.ops.cli.SecretSource;
+import io.craton.hsm.ops.setup.cluster.Cluster;
+import io.craton.hsm.ops.setup.cluster.Lifetimes;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.craton.hsm.ops.setup.cluster.Operators;
+import io.craton.hsm.ops.setup.pki.Purpose;
+import io.craton.hsm.ops.setup.pki.Subject;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code operator-certificate}: the certificate with which a person signs in. */
+@Command(
+        name = "operator-certificate",
+        description = {
+            "Issue, renew or revoke the certificate of an operator.",
+            "Without --roles and --group, it renews the operator's certificate. The old certificate stays valid until it"
+                    + " expires, so use --revoke first if you want to withdraw a role."
+        },
+        footer = {
+            "%nExamples:",
+            "  ${ROOT-COMMAND-NAME} operator-certificate --roles auditor --pkcs12 alice",
+            "  ${ROOT-COMMAND-NAME} operator-certificate alice",
+            "  ${ROOT-COMMAND-NAME} operator-certificate --revoke alice"
+        })
+public final class OperatorCertificateCommand extends FilesCommand {
+    private static final int MIN_PASSWORD_LENGTH = 12;
+
+    @Parameters(paramLabel = "NAME", description = "The operator.")
+    private String name = "";
+
+    @Option(
+            names = "--roles",
+            split = ",",
+            paramLabel = "ROLE",
+            description = "viewer, operator, security-officer, crypto-officer, cluster-admin, auditor or approver.")
+    private List<String> roles = new ArrayList<>();
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "A group of your own, which admin.operators.roles lists as ou=NAME. Can be repeated.")
+    private List<String> groups = new ArrayList<>();
+
+    @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
+    private @Nullable Integer days;
+
+    @Option(names = "--pkcs12", description = "Also write a PKCS#12 file for a browser. It needs a password.")
+    private boolean pkcs12;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "Read the password of the PKCS#12 file from FILE, - (standard input) or fd:N. If omitted, you"
+                    + " are prompted.")
+    private @Nullable String passwordFile;
+
+    @Option(names = "--revoke", description = "Revoke all certificates ever issued to the operator.")
+    private boolean revoke;
+
+    @Override
+    void run() throws CliException {
+        checkArguments();
+        Duration lifetime = lifetime(days, Lifetimes.OPERATOR);
+        char[] password = pkcs12 ? password() : new char[0];
+        try (Cluster cluster = open()) {
+            if (revoke) {
+                print(revoke(cluster, name));
+                printDelivery(cluster);
+            } else {
+                issue(cluster, lifetime, password);
+            }
+        } finally {
+            Arrays.fill(password, '\0');
+        }
+    }
+
+    private void checkArguments() {
+        checkName(name, "an operator");
+        groups.forEach(group -> checkName(group, "a group"));
+        for (String role : roles) {
+            if (!NodeConf.ROLES.contains(role)) {
+                throw usage("unknown role " + role + "; the roles are: " + String.join(", ", NodeConf.ROLES));
+            }
+        }
+        if (revoke && (!roles.isEmpty() || !groups.isEmpty() || days != null || pkcs12)) {
+            throw usage("--revoke cannot be combined with options for a new certificate");
+        }
+        if (passwordFile != null && !pkcs12) {
+            throw usage("--password-file requires --pkcs12");
+        }
+    }
+
+    private char[] password() throws CliException {
+        char[] password = SecretSource.read(passwordFile, "The password of the PKCS#12 file");
+        if (password.length < MIN_PASSWORD_LENGTH) {
+            Arrays.fill(password, '\0');
+            throw usage("the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
+        }
+        return password;
+    }
+
+    static String revoke(Cluster cluster, String name) {
+        new Operators(cluster).revoke(name);
+        return "Revoked all certificates of the operator " + name + ".";
+    }
+
+    private void issue(Cluster cluster, Duration lifetime, char[] password) {
+        Operators operators = new Operators(cluster);
+        List<String> units = roles.isEmpty() && groups.isEmpty()
+                ? operators.groupsOf(name).orElseThrow(() -> usage(name + " is a new operator; specify --roles"))
+                : Stream.concat(operators.groupsFor(Set.copyOf(roles)).stream(), groups.stream())
+                        .distinct()
+                        .toList();
+        X509Certificate issued = operators.issue(new Subject(name, units), lifetime);
+        List<String> granted = operators.rolesOf(units);
+        print("Issued a certificate for the operator " + name + ", valid until "
+                + date(issued.getNotAfter().toInstant()) + ". Roles: "
+                + (granted.isEmpty() ? "none, until admin.operators.roles lists the group" : String.join(", ", granted))
+                + ".");
+        if (pkcs12) {
+            operators.exportPkcs12(name, password);
+            print("To use the console, import this file into a browser: " + operators.pkcs12File(name));
+        }
+        print("Give the operator the three files that this command names:");
+        print("  craton-admin login --endpoint "
+                + cluster.nodes().stream()
+                        .flatMap(node -> node.adminUrl().stream())
+                        .collect(Collectors.joining(","))
+                + " \\\n    --ca " + cluster.authority(Purpose.NODES).certificateFile()
+                + " \\\n    --certificate " + operators.certificateFile(name)
+                + " \\\n    --private-key " + operators.keyFile(name));
+    }
+}
