@@ -12,6 +12,7 @@ missing_packages() {
             mmdebstrap) command -v mmdebstrap >/dev/null || echo "mmdebstrap mmdebstrap" ;;
             lintian) command -v lintian >/dev/null || echo "lintian lintian" ;;
             systemd) command -v systemd-analyze >/dev/null || echo "systemd systemd-analyze" ;;
+            unzip) command -v unzip >/dev/null || echo "unzip unzip" ;;
             gpg) command -v gpg >/dev/null || echo "gpg gpg" ;;
             make) command -v make >/dev/null || echo "make make" ;;
             libc6-dev) [ -e /usr/include/stdio.h ] || echo "libc6-dev the C library's headers" ;;

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # bin/package sets the variables
 # Functions for the build.sh of each part. Sourced by bin/package, which also sets:
 #
 #   repo, packaging   the source tree, and this directory
@@ -9,9 +9,14 @@
 #   version           such as 1.2.0 or 1.3.0-SNAPSHOT; for the names of tarballs and images
 #   debian_version    the same in a form that dpkg orders correctly
 #   fast              not empty if the files are for a test, and need no compression
+#   published         a file with the names of the finished files, for SHA256SUMS
 #   SOURCE_DATE_EPOCH the time of every file in a package
 
 readonly MAINTAINER="Craton HSM maintainers <maintainers@craton-hsm.example>"
+readonly OWN_AUTHORS="The Craton HSM authors"
+
+# shellcheck source=ops/packaging/components.sh
+. "$repo/ops/packaging/components.sh"
 
 progress() {
     echo "$*" >&2
@@ -140,6 +145,7 @@ make_deb() {
     package=$(sed -n 's/^Package: //p' "$sources/control")
     file=$output/${package}_${debian_version}_$architecture.deb
     stage_debian_documents "$root" "$sources" "$package"
+    describe_contents "$root" "$root/usr/share/doc/$package" "$file"
     write_control_files "$root" "$sources" "$architecture"
     normalise_tree "$root"
     [ -z "$fast" ] || compression=(-Znone)
@@ -153,7 +159,7 @@ stage_debian_documents() {
     gzip -9n >"$documents/changelog.gz" <<EOF
 $package ($debian_version) stable; urgency=medium
 
-  * Craton HSM $version. CHANGELOG.md in the source tree lists the changes.
+  * CHANGELOG.md in the source tree lists the changes.
 
  -- $MAINTAINER  $(date -u -R -d "@$SOURCE_DATE_EPOCH")
 EOF
@@ -187,6 +193,7 @@ make_tarball() {
     local name level=-6
     name=$(basename "$1")
     install -m 644 "$repo/LICENSE" "$1/LICENSE"
+    describe_contents "$1" "$1" "$output/$name.tar.gz"
     normalise_tree "$1"
     [ -z "$fast" ] || level=-1
     tar -C "$(dirname "$1")" --format=gnu --sort=name --owner=0 --group=0 --numeric-owner -cf - "$name" |
@@ -197,5 +204,6 @@ make_tarball() {
 # Moves the finished file $1.new to $1, and prints its path.
 publish() {
     mv "$1.new" "$1"
+    basename "$1" >>"$published"
     echo "$1"
 }
