@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,6 +10,8 @@ import java.util.stream.StreamSupport;
 
 /** Formats the cluster status as text. */
 final class ClusterText {
+    private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
+
     private ClusterText() {}
 
     static String overview(JsonNode cluster) {
@@ -16,6 +19,7 @@ final class ClusterText {
                 + System.lineSeparator()
                 + nodes(cluster)
                 + unreachableHint(cluster)
+                + expiryWarning(cluster)
                 + System.lineSeparator()
                 + approvedOnly(cluster)
                 + backends(cluster);
@@ -64,6 +68,20 @@ final class ClusterText {
                 ? ""
                 : PlainText.of("No response from " + names
                                 + ". Run \"bin/craton status\" on the node's machine to find the cause.")
+                        + System.lineSeparator();
+    }
+
+    private static String expiryWarning(JsonNode cluster) {
+        Instant limit = Instant.now().plus(EXPIRY_NOTICE);
+        String names = stream(cluster.path("nodes"))
+                .filter(node -> !earliestExpiry(node).isEmpty()
+                        && Instant.parse(earliestExpiry(node)).isBefore(limit))
+                .map(node -> node.path("name").asText())
+                .collect(Collectors.joining(", "));
+        return names.isEmpty()
+                ? ""
+                : PlainText.of("Warning: certificates expire within " + EXPIRY_NOTICE.toDays() + " days on " + names
+                                + ". Renew them, for example with \"craton-hsm certificate renew --all\".")
                         + System.lineSeparator();
     }
 

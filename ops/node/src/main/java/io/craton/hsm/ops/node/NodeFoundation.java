@@ -27,7 +27,8 @@ record NodeFoundation(
         ClusterKey clusterKey,
         NodeAudit audit,
         CryptoModule crypto,
-        RaftNode raft)
+        RaftNode raft,
+        ExpiryMonitor expiry)
         implements AutoCloseable {
 
     /** Adds each component to {@code started} as soon as it runs, so that it is closed if a later one fails. */
@@ -50,7 +51,8 @@ record NodeFoundation(
         RaftNode raft = started.add(startRaft(settings(configuration, certificates.node()), opening));
         CryptoModule crypto = started.add(opened(opening));
         audit.tested(crypto);
-        return new NodeFoundation(level, certificates, clusterKey, audit, crypto, raft);
+        ExpiryMonitor expiry = started.add(new ExpiryMonitor(configuration));
+        return new NodeFoundation(level, certificates, clusterKey, audit, crypto, raft, expiry);
     }
 
     private static CompletableFuture<CryptoModule> openCrypto(NodeConfiguration configuration) {
@@ -106,6 +108,7 @@ record NodeFoundation(
 
     @Override
     public void close() {
+        CloseStack.close(expiry);
         CloseStack.close(raft);
         CloseStack.close(crypto);
         CloseStack.close(audit);

@@ -1,0 +1,37 @@
+package io.craton.hsm.ops.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.Shell;
+import io.craton.hsm.ops.config.NodeConfiguration;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExpiryMonitorTest {
+    /** The certificates of a demo cluster last 3650 days, and its revocation lists 30 days longer. */
+    @Test
+    void warnsThirtyDaysBeforeACertificateOrRevocationListExpires(@TempDir Path home) throws Exception {
+        String craton = Repository.resolve("bin/craton").toString();
+        Map<String, String> environment = Map.of("CRATON_HOME", home.toString(), "CRATON_NO_BUILD", "1");
+        Shell.run(environment, craton, "home", "--module", "unused", "prepare", "1");
+        NodeConfiguration configuration = NodeConfiguration.load(home.resolve("n1/node.conf"));
+
+        assertThat(ExpiryMonitor.warnings(configuration, inDays(3619))).isEmpty();
+        assertThat(ExpiryMonitor.warnings(configuration, inDays(3621)))
+                .hasSize(4)
+                .anyMatch(warning -> warning.contains("n1/node.pem expires at "));
+        assertThat(ExpiryMonitor.warnings(configuration, inDays(3651)))
+                .hasSize(7)
+                .anyMatch(warning -> warning.contains("n1/node.pem expired at "))
+                .anyMatch(warning -> warning.contains("operators.crl expires at "));
+    }
+
+    private static Instant inDays(int days) {
+        return Instant.now().plus(Duration.ofDays(days));
+    }
+}
