@@ -14,6 +14,10 @@ import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.membership.MembershipRules;
 import io.craton.hsm.raft.replica.RaftNode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +42,9 @@ import org.slf4j.LoggerFactory;
 public final class MembershipService {
     /** Shorter than the timeout of the node that forwards the request. */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(8);
+
+    /** Together with {@link #CHANGE_TIMEOUT}, shorter than the timeout of the node that forwards the request. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /** Total timeout for a removal request; shorter than the timeout of the node that forwards it. */
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(11);
@@ -89,6 +96,29 @@ public final class MembershipService {
             return CompletableFuture.completedStage(
                     MembersAnswer.refused(peer.name() + " is being removed; add it again after the removal completes"));
         }
+        boolean isMember = raft.members(GroupId.META).stream()
+                .anyMatch(member -> member.name().equals(peer.name()));
+        return CompletableFuture.supplyAsync(() -> isMember ? Optional.<String>empty() : unreachable(peer), THREADS)
+                .thenCompose(reason -> reason.isPresent()
+                        ? CompletableFuture.completedStage(MembersAnswer.refused(reason.get()))
+                        : addLearner(peer));
+    }
+
+    /**
+     * Why the Raft port of a new node does not accept a connection. Unlike a change that times out, this refusal is
+     * known to have had no effect, so it does not use up an approval.
+     */
+    static Optional<String> unreachable(RaftPeer peer) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(peer.host(), peer.raftPort()), (int) CONNECT_TIMEOUT.toMillis());
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("cannot connect to " + peer.name() + " at " + peer.address()
+                    + "; it is not running yet, or a firewall blocks the port");
+        }
+    }
+
+    private CompletionStage<MembersAnswer> addLearner(RaftPeer peer) {
         return raft.change(GroupId.META, new MembershipChange.AddLearner(peer), CHANGE_TIMEOUT)
                 .handleAsync(
                         (_, failure) -> failure == null
