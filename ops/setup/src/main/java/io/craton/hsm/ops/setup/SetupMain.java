@@ -13,6 +13,9 @@ import io.craton.hsm.ops.setup.commands.InitCommand;
 import io.craton.hsm.ops.setup.commands.InstallCommand;
 import io.craton.hsm.ops.setup.commands.OperatorCertificateCommand;
 import io.craton.hsm.ops.setup.files.SetupException;
+import io.craton.hsm.ops.setup.guided.JoinCommand;
+import io.craton.hsm.ops.setup.guided.JoinTokenCommands;
+import io.craton.hsm.ops.setup.guided.SetupCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine;
@@ -33,6 +36,9 @@ public final class SetupMain {
     /** The commands by name, in the order shown in the help. */
     private static Map<String, Class<?>> commands() {
         Map<String, Class<?>> commands = new LinkedHashMap<>();
+        commands.put("setup", SetupCommand.class);
+        commands.put("join", JoinCommand.class);
+        commands.put("join-token", JoinTokenCommands.class);
         commands.put("init", InitCommand.class);
         commands.put("install", InstallCommand.class);
         commands.put("client-certificate", ClientCertificateCommand.class);

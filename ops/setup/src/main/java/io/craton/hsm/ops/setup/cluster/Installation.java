@@ -93,7 +93,7 @@ public record Installation(
      * Installs the files of a new node with the right owners and modes. It can be repeated after an interruption, and
      * never replaces a cluster key.
      *
-     * @param files all {@link NodeFile}s
+     * @param files all {@link NodeFile}s; the cluster key may be missing if the node gets it in another way
      * @param founding whether the node creates a new cluster at its first start, instead of waiting to be added
      */
     public void install(Map<NodeFile, byte[]> files, boolean founding) {
@@ -102,7 +102,7 @@ public record Installation(
         Path dataDirectory = conf.path("node.data-directory", configuration);
         requireNoData(dataDirectory);
         Path key = NodeFile.CLUSTER_KEY.in(configuration);
-        if (Files.exists(key) && !MessageDigest.isEqual(SafeFiles.read(key), content(files, NodeFile.CLUSTER_KEY))) {
+        if (Files.exists(key) && !MessageDigest.isEqual(SafeFiles.read(key), files.get(NodeFile.CLUSTER_KEY))) {
             throw new SetupException(key + " contains another cluster key; move it away to set up a new node here");
         }
         Access service = new Access(false, user);
@@ -124,7 +124,9 @@ public record Installation(
             SafeFiles.write(client, ClientFiles.gateways(List.of(socket)), Access.PUBLIC);
         }
         for (NodeFile file : NodeFile.values()) {
-            SafeFiles.write(file.in(configuration), content(files, file), access(file, configuration));
+            if (file != NodeFile.CLUSTER_KEY || files.containsKey(file)) {
+                SafeFiles.write(file.in(configuration), content(files, file), access(file, configuration));
+            }
         }
     }
 

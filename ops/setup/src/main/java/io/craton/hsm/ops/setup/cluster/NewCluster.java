@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Creates the CAs, the cluster key, the first operators and the files of the first nodes of a cluster. */
@@ -36,6 +37,12 @@ public final class NewCluster {
      * repeated after an interruption, and then keeps the CAs and the cluster key.
      */
     public static void onThisMachine(Installation installation, String name, Node node) {
+        onThisMachine(installation, name, node, UnaryOperator.identity());
+    }
+
+    /** @param adjustment is applied to the node's files before they are installed */
+    public static void onThisMachine(
+            Installation installation, String name, Node node, UnaryOperator<Map<NodeFile, byte[]>> adjustment) {
         if (!Node.isName(name)) {
             throw new SetupException("a cluster's name must have 1 to 32 lower-case letters, digits and hyphens");
         }
@@ -49,7 +56,7 @@ public final class NewCluster {
             Path key = NodeFile.CLUSTER_KEY.in(installation.configuration());
             byte[] clusterKey = Files.exists(key) ? SafeFiles.read(key) : random(KEY_BYTES);
             NodeConf conf = NodeConf.installed(name, List.of(node.member()), node, installation);
-            installation.install(files(cluster, node, conf, clusterKey), true);
+            installation.install(adjustment.apply(files(cluster, node, conf, clusterKey)), true);
         }
     }
 

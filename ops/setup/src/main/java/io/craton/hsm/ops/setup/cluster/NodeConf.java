@@ -161,6 +161,13 @@ public final class NodeConf {
                 .render());
     }
 
+    /** This configuration with the cluster key in a systemd credential. */
+    public NodeConf withKeyCredential(String name) {
+        return parse(ConfigDocumentFactory.parseString(text)
+                .withValueText("cluster.key-file", "${CREDENTIALS_DIRECTORY}/" + name)
+                .render());
+    }
+
     /** The configuration of a new node: all settings and comments of this one, with its own name, host and ports. */
     public NodeConf forNewNode(List<Member> members, Node self) {
         Ports ports = self.ports();
@@ -170,6 +177,9 @@ public final class NodeConf {
                 .withValueText("node.name", word(self.name()))
                 .withoutPath("gateway.tls.advertised-host")
                 .withoutPath("gateway.tls.advertised-port");
+        if (!List.of("0.0.0.0", "::").contains(string("node.listen-address").orElse(""))) {
+            document = document.withoutPath("node.listen-address");
+        }
         Map<String, Integer> listeners = Map.of(
                 "gateway.tls", ports.gateway(),
                 "admin", ports.admin(),

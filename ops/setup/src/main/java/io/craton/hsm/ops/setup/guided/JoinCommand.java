@@ -1,0 +1,157 @@
+package io.craton.hsm.ops.setup.guided;
+
+import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.setup.cluster.Installation;
+import io.craton.hsm.ops.setup.cluster.Member;
+import io.craton.hsm.ops.setup.cluster.Node;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.DirectoryLock;
+import io.craton.hsm.ops.setup.files.SafeFiles;
+import io.craton.hsm.ops.setup.files.SetupException;
+import io.craton.hsm.ops.setup.join.JoinServer;
+import io.craton.hsm.ops.setup.join.JoinToken;
+import io.craton.hsm.ops.setup.join.Joiner;
+import java.io.Console;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code join}: adds this machine to a cluster. Every step checks whether it is done, so the command can resume. */
+@Command(
+        name = "join",
+        description = {
+            "Add this machine to a cluster, as a new node.",
+            "Creates the node's key, gets its certificate, its configuration and the cluster key from the first node,"
+                    + " starts it, and waits until it serves. If it is interrupted, run it again with the same token."
+        },
+        footer = {
+            "%nExamples:",
+            "  sudo craton-hsm join 192.0.2.11 craton1-...",
+            "  sudo craton-hsm join 192.0.2.11            asks for the token",
+            "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
+        })
+public final class JoinCommand extends GuidedCommand {
+    private static final int MAX_INPUT_BYTES = 1024;
+
+    @Parameters(index = "0", paramLabel = "HOST", description = "The machine that created the token.")
+    private String inviter = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "TOKEN",
+            description = "The join token. Other users can see it in the process list; if it is left out, it is read"
+                    + " from standard input.")
+    private @Nullable String token;
+
+    @Option(names = "--token-file", paramLabel = "FILE", description = "Read the token from this file.")
+    private @Nullable Path tokenFile;
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    @Override
+    void checkArguments() {
+        options.check(this);
+        if (inviter.startsWith("craton1-") || !Node.isHost(inviter)) {
+            throw usage("the first argument must be the IPv4 address or DNS name of the first node");
+        }
+        if (token != null && tokenFile != null) {
+            throw usage("specify TOKEN or --token-file, not both");
+        }
+    }
+
+    @Override
+    int run(Installation installation) throws InterruptedException {
+        JoinToken parsed = JoinToken.parse(readToken());
+        InetAddress address = Addresses.resolve(inviter);
+        SafeFiles.directory(installation.configuration(), Access.PUBLIC);
+        try (DirectoryLock _ = DirectoryLock.take(installation.configuration())) {
+            Optional<NodeConf> present = installation.conf();
+            if (present.isEmpty() || !Joiner.isUnfinished(installation)) {
+                installation.requireUnused();
+            }
+            present.map(NodeConf::self).ifPresent(options::requireSame);
+            Joiner joiner = new Joiner(installation, new InetSocketAddress(address, JoinServer.PORT), parsed);
+            if (present.isEmpty()) {
+                install(installation, joiner, address);
+            }
+            LocalNode node = new LocalNode(installation, this::progress);
+            if (!node.start(present.isPresent())) {
+                return ExitCode.UNAVAILABLE;
+            }
+            finish(installation.conf().orElseThrow(), joiner, node);
+            return ExitCode.OK;
+        }
+    }
+
+    private String readToken() {
+        if (token != null) {
+            return token;
+        }
+        if (tokenFile != null) {
+            return SafeFiles.readText(tokenFile);
+        }
+        Console console = System.console();
+        if (console != null && console.isTerminal()) {
+            char[] typed = console.readPassword("Join token: ");
+            return typed == null ? "" : new String(typed);
+        }
+        try {
+            StringBuilder line = new StringBuilder();
+            for (int next = System.in.read(); next >= 0 && next != '\n'; next = System.in.read()) {
+                if (line.append((char) next).length() > MAX_INPUT_BYTES) {
+                    break;
+                }
+            }
+            return line.toString();
+        } catch (IOException e) {
+            throw new SetupException("cannot read the token from standard input: " + e.getMessage(), e);
+        }
+    }
+
+    /** Everything that can be checked here is checked before the token is used. */
+    private void install(Installation installation, Joiner joiner, InetAddress address) throws InterruptedException {
+        Addresses addresses = Addresses.ofThisMachine();
+        String host =
+                options.host().map(addresses::check).orElseGet(() -> addresses.choose(Addresses.sourceFor(address)));
+        addresses.requireFreePorts(host);
+        var adjustment = KeyCredential.ifChosen(options, installation, false);
+        progress("Asking " + inviter + " for the certificate and configuration of a node at " + host + "...");
+        retry().until(Retry.REMOTE, () -> joiner.install(options.name().orElse(""), host, adjustment));
+    }
+
+    private void finish(NodeConf conf, Joiner joiner, LocalNode node) throws InterruptedException {
+        Member self = conf.self();
+        retry().until(Retry.LOCAL, node::untilStarted);
+        progress("Adding " + self.name() + " to the cluster " + conf.clusterName() + "...");
+        // The listener ends with its last token, so the node itself is asked whether an earlier request succeeded.
+        retry().until(Retry.REMOTE, () -> node.isMember() ? Optional.empty() : add(joiner, self));
+        retry().until(Retry.LOCAL, node::untilServing);
+        print(Summary.ofJoin(conf));
+        joiner.finish();
+    }
+
+    private Optional<String> add(Joiner joiner, Member self) {
+        try {
+            return joiner.add();
+        } catch (SetupException e) {
+            progress("An operator can also add the node, after which this command can finish:\n"
+                    + "  craton-admin node add %s --host %s --raft-port %s --actor-port %s"
+                            .formatted(self.name(), self.host(), self.raftPort(), self.actorPort()));
+            throw e;
+        }
+    }
+
+    private Retry retry() {
+        return new Retry(options.timeout(), this::progress);
+    }
+}

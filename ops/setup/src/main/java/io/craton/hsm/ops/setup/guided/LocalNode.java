@@ -1,0 +1,144 @@
+package io.craton.hsm.ops.setup.guided;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.ops.setup.cluster.Installation;
+import io.craton.hsm.ops.setup.cluster.NodeFile;
+import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.SafeFiles;
+import io.craton.hsm.ops.setup.files.SetupException;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Starts the installed node, and follows its progress on its status socket. Not thread-safe. */
+final class LocalNode {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_STATUS_BYTES = 64 * 1024;
+
+    /** A node that was just started by hand needs a moment to open its status socket. */
+    private static final Duration START_GRACE = Duration.ofSeconds(10);
+
+    private final Installation installation;
+    private final Consumer<String> progress;
+    private boolean isService;
+
+    LocalNode(Installation installation, Consumer<String> progress) {
+        this.installation = installation;
+        this.progress = progress;
+    }
+
+    /**
+     * Enables and starts the service, unless the node is running.
+     *
+     * @param resumed whether an earlier run of the command has configured the node
+     * @return false if there is no systemd to start it; the user has then been told what to do
+     */
+    boolean start(boolean resumed) throws InterruptedException {
+        if (Systemd.isRunning()) {
+            Systemd.run("systemctl", "enable", "--quiet", Systemd.NODE_UNIT);
+            if (status().isEmpty()) {
+                progress.accept("Starting " + Systemd.NODE_UNIT + "...");
+                Systemd.run("systemctl", "restart", "--no-block", Systemd.NODE_UNIT);
+            }
+            isService = !Systemd.isStopped(Systemd.NODE_UNIT) || status().isEmpty();
+            return true;
+        }
+        long start = System.nanoTime();
+        while (status().isEmpty()) {
+            if (!resumed || System.nanoTime() - start > START_GRACE.toNanos()) {
+                explainStart();
+                return false;
+            }
+            Thread.sleep(Retry.LOCAL);
+        }
+        return true;
+    }
+
+    private void explainStart() {
+        SafeFiles.directory(installation.sockets(), new Access(true, installation.user()));
+        progress.accept(
+                """
+                systemd is not running, so start the node yourself. As root, run this command, which switches to the user %s:
+
+                  craton-hsm node --config %s
+
+                Leave it running, and repeat your command to finish.
+                """.formatted(Installation.SERVICE_USER, NodeFile.CONFIGURATION.in(installation.configuration())));
+    }
+
+    /** What keeps the node from accepting connections of other nodes; empty if nothing does. */
+    Optional<String> untilStarted() {
+        Optional<JsonNode> status = status();
+        if (status.isEmpty() && isService && Systemd.isStopped(Systemd.NODE_UNIT)) {
+            progress.accept(Systemd.logTail(Systemd.NODE_UNIT));
+            throw new SetupException("the node has exited (see \"journalctl -u " + Systemd.NODE_UNIT
+                    + "\"); fix the cause, and run the same command again to continue");
+        }
+        String starting = "the node is starting";
+        return status.isEmpty()
+                ? Optional.of(starting)
+                : status.filter(it -> it.path("state").asText().equals("starting"))
+                        .map(it -> it.path("reason").asText(starting));
+    }
+
+    /** What keeps the node from serving; empty if it serves, for which it needs a vote in every group. */
+    Optional<String> untilServing() {
+        Optional<JsonNode> status = status();
+        if (status.isEmpty() || status.get().path("state").asText().equals("starting")) {
+            return untilStarted().or(() -> Optional.of("the node is starting"));
+        }
+        if (status.get().path("serving").asBoolean()) {
+            return Optional.empty();
+        }
+        if (status.get().path("state").asText().equals("error")) {
+            throw new SetupException(status.get().path("reason").asText());
+        }
+        String missing = status.get()
+                .path("groups")
+                .valueStream()
+                .filter(group -> !group.hasNonNull("leader"))
+                .map(group -> group.path("group").asText())
+                .collect(Collectors.joining(", "));
+        return Optional.of(
+                missing.isEmpty()
+                        ? "the node has joined all groups, and serves when it votes in each"
+                        : "the node has not heard from a leader of " + missing);
+    }
+
+    /** Whether a leader sends data to the node, which it does only to members. */
+    boolean isMember() {
+        return status().stream()
+                .flatMap(status -> status.path("groups").valueStream())
+                .anyMatch(group ->
+                        group.hasNonNull("leader") && group.path("appliedIndex").asLong() > 0);
+    }
+
+    /** Empty if the node does not answer. */
+    private Optional<JsonNode> status() {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(installation.statusSocket()))) {
+            CompletableFuture.delayedExecutor(STATUS_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .execute(() -> abort(channel));
+            JsonNode status = JSON.readTree(Channels.newInputStream(channel).readNBytes(MAX_STATUS_BYTES));
+            return Optional.of(status).filter(JsonNode::isObject);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void abort(SocketChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            // The read fails either way.
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.craton.hsm.ops.setup.guided;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.setup.cluster.Installation;
+import io.craton.hsm.ops.setup.cluster.Member;
+import io.craton.hsm.ops.setup.cluster.NewCluster;
+import io.craton.hsm.ops.setup.cluster.Node;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.craton.hsm.ops.setup.cluster.Ports;
+import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.DirectoryLock;
+import io.craton.hsm.ops.setup.files.SafeFiles;
+import io.craton.hsm.ops.setup.files.SetupException;
+import io.craton.hsm.ops.setup.join.AdminApi;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code setup}: the first node of a new cluster. Every step checks whether it is done, so the command can resume. */
+@Command(
+        name = "setup",
+        description = {
+            "Create a new cluster, with this machine as its first node.",
+            "Creates the CAs, the cluster key and the configuration, starts the node, initialises a token in slot 0,"
+                    + " and prints a join token for the next node. If it is interrupted, run it again."
+        },
+        footer = {
+            "%nExamples:",
+            "  sudo craton-hsm setup",
+            "  sudo craton-hsm setup --host hsm1.example.org --cluster prod",
+            "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
+        })
+public final class SetupCommand extends GuidedCommand {
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name (default: a random one).")
+    private @Nullable String cluster;
+
+    @Option(names = "--token-label", paramLabel = "LABEL", description = "The label of the token (default: first).")
+    private @Nullable String label;
+
+    @Option(names = "--no-join-token", description = "Do not create a join token.")
+    private boolean noJoinToken;
+
+    @Override
+    void checkArguments() {
+        options.check(this);
+        if (cluster != null && !Node.isName(cluster)) {
+            throw usage("--cluster must have 1 to 32 lower-case letters, digits and hyphens");
+        }
+        if (label != null && (label.isBlank() || label.getBytes(UTF_8).length > TokenLimits.MAX_LABEL_BYTES)) {
+            throw usage("--token-label must have 1 to " + TokenLimits.MAX_LABEL_BYTES + " bytes");
+        }
+    }
+
+    @Override
+    int run(Installation installation) throws InterruptedException {
+        SafeFiles.directory(installation.configuration(), Access.PUBLIC);
+        try (DirectoryLock _ = DirectoryLock.take(installation.configuration())) {
+            Optional<NodeConf> present = installation.conf();
+            present.ifPresent(this::requireSame);
+            if (present.isPresent() && !Files.exists(unfinished(installation))) {
+                return reportExisting(installation, present.get());
+            }
+            if (present.isEmpty()) {
+                createFiles(installation);
+            }
+            LocalNode node = new LocalNode(installation, this::progress);
+            if (!node.start(present.isPresent())) {
+                return ExitCode.UNAVAILABLE;
+            }
+            finish(installation, node);
+            return ExitCode.OK;
+        }
+    }
+
+    /** It exists while the setup is incomplete, and contains the label of the token. */
+    private static Path unfinished(Installation installation) {
+        return installation.configuration().resolve("unfinished-setup");
+    }
+
+    private void requireSame(NodeConf conf) {
+        options.requireSame(conf.self());
+        if (cluster != null && !cluster.equals(conf.clusterName())) {
+            throw new SetupException("this machine already belongs to the cluster " + conf.clusterName());
+        }
+    }
+
+    private int reportExisting(Installation installation, NodeConf conf) {
+        String node = "node " + conf.self().name() + " of the cluster " + conf.clusterName();
+        if (!Files.isDirectory(installation.secrets())) {
+            throw new SetupException("this machine is already configured as " + node);
+        }
+        print("This machine is already set up as " + node + ". Nothing was changed.\n"
+                + "To add a node, run \"sudo craton-hsm join-token create\".");
+        return ExitCode.OK;
+    }
+
+    private void createFiles(Installation installation) {
+        installation.requireUnused();
+        Addresses addresses = Addresses.ofThisMachine();
+        String host = options.host()
+                .map(addresses::check)
+                .orElseGet(() -> addresses.choose(Addresses.sourceFor(Addresses.ANYWHERE)));
+        addresses.requireFreePorts(host);
+        var adjustment = KeyCredential.ifChosen(options, installation, true);
+        Node node = new Node(options.name().orElse("n1"), host, Ports.STANDARD);
+        progress("Creating the keys, certificates and configuration of " + node.name() + " at " + host + "...");
+        SafeFiles.write(unfinished(installation), label == null ? "first" : label, Access.PRIVATE);
+        NewCluster.onThisMachine(installation, cluster == null ? NewCluster.randomName() : cluster, node, adjustment);
+    }
+
+    private void finish(Installation installation, LocalNode node) throws InterruptedException {
+        AdminApi api = AdminApi.asClusterAdmin(installation);
+        Retry retry = new Retry(options.timeout(), this::progress);
+        retry.until(Retry.LOCAL, node::untilServing);
+        retry.until(Retry.LOCAL, () -> untilLevelIsSet(api));
+        progress("Initialising the token in slot 0...");
+        FirstToken token = new FirstToken(installation);
+        token.initialise(label == null ? SafeFiles.readText(unfinished(installation)) : label);
+        saveAdminSettings(api);
+        NodeConf conf = installation.conf().orElseThrow();
+        print(Summary.ofSetup(installation, conf, token));
+        SafeFiles.delete(unfinished(installation));
+        invite(installation, conf.self());
+    }
+
+    /** A new cluster sets the highest level by itself, within seconds. Until then it refuses newer features. */
+    private static Optional<String> untilLevelIsSet(AdminApi api) {
+        return api.read(AdminOperation.CLUSTER_SHOW).path("level").asInt() > 0
+                ? Optional.empty()
+                : Optional.of("the cluster has not enabled its features yet");
+    }
+
+    private void saveAdminSettings(AdminApi api) {
+        try {
+            if (!api.client().saveAsDefault()) {
+                progress("Your settings of craton-admin were kept. To use this cluster, run \"craton-admin login\".");
+            }
+        } catch (IOException e) {
+            progress("The settings of craton-admin could not be saved (" + e + "). Run \"craton-admin login\".");
+        }
+    }
+
+    private void invite(Installation installation, Member self) throws InterruptedException {
+        if (Node.isLocal(self.host())) {
+            print("\nThe node listens on the loopback address only. Other machines cannot use or join it.");
+        } else if (noJoinToken) {
+            print("\nTo add a node, run \"sudo craton-hsm join-token create\".");
+        } else {
+            print("\n"
+                    + Invitation.open(installation, Duration.ofMinutes(Invitation.DEFAULT_MINUTES))
+                            .text());
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.craton.hsm.ops.setup.guided;
+
+import io.craton.hsm.ops.setup.cluster.Installation;
+import io.craton.hsm.ops.setup.cluster.Lifetimes;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.craton.hsm.ops.setup.cluster.NodeFile;
+import io.craton.hsm.ops.setup.pki.Purpose;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** What {@code setup} and {@code join} print when they are done. */
+final class Summary {
+    private static final String SETUP = """
+
+            Node %s of the cluster %s is serving at %s.
+
+              Status:     sudo craton-admin status
+              User PIN:   %s (token in slot 0)
+              SO PIN:     %s
+
+            Create a key and sign with it (needs the packages craton-hsm-client and opensc):
+
+              sudo pkcs11-tool --module %s \\
+                --pin "$(sudo cat %4$s)" --keypairgen --key-type EC:prime256v1 --id 01
+              echo hello | sudo pkcs11-tool --module %6$s \\
+                --pin "$(sudo cat %4$s)" --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig
+
+            Before you store keys that matter (see docs/install/cluster-setup.md):
+
+              1. Add two more nodes. A single node has the only copy of your keys.
+              2. Copy the cluster key to a safe place, apart from your backups. No backup can be restored without it:
+                 %s
+              3. Move the SO PIN to a safe place.
+              4. Give the operators their certificates and keys from %s.
+              5. When all nodes have joined, move the keys of the CAs offline:
+                 %s
+              6. Plan the renewals: operators' certificates expire in %s days, and nodes' certificates in %s days.
+            """;
+
+    private Summary() {}
+
+    static String ofSetup(Installation installation, NodeConf conf, FirstToken token) {
+        Path credential = KeyCredential.file(installation);
+        Path key = NodeFile.CLUSTER_KEY.in(installation.configuration());
+        return SETUP.formatted(
+                conf.self().name(),
+                conf.clusterName(),
+                conf.self().host(),
+                token.userPinFile(),
+                token.soPinFile(),
+                "/usr/lib/" + System.getProperty("os.arch").replace("amd64", "x86_64")
+                        + "-linux-gnu/pkcs11/libcraton_hsm.so",
+                Files.exists(key) ? key : "sudo systemd-creds decrypt --name=cluster.key " + credential + " FILE",
+                installation.directory(Purpose.OPERATORS),
+                installation.secrets() + "/{cluster/ca,operators/operators,applications/applications}.key",
+                Lifetimes.OPERATOR.toDays(),
+                Lifetimes.NODE.toDays());
+    }
+
+    static String ofJoin(NodeConf conf) {
+        int size = conf.members().size();
+        return "\nNode " + conf.self().name() + " of the cluster " + conf.clusterName() + " is serving at "
+                + conf.self().host() + ".\n\n" + advice(size);
+    }
+
+    private static String advice(int size) {
+        String next = "Run \"sudo craton-hsm join-token create\" on the first node.";
+        if (size == 2) {
+            return "The cluster has two nodes, and stops if either of them fails. Add a third node now:\n" + next;
+        }
+        String tolerance = "The cluster has " + size + " nodes, and tolerates the failure of " + (size - 1) / 2;
+        return size % 2 == 0
+                ? tolerance + ", as it would with " + (size - 1) + ". Use an odd number of nodes."
+                : tolerance + ".";
+    }
+}

@@ -1,0 +1,134 @@
+package io.craton.hsm.ops.setup.join;
+
+import io.craton.hsm.ops.setup.files.SetupException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/** The TLS port at which machines join. It limits connections and their time, and passes on requests. Thread-safe. */
+final class JoinListener implements AutoCloseable {
+    /** For the handshake together with the request, and again for the reply. */
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    /** A joining machine has one connection at a time. */
+    static final int MAX_CONNECTIONS = 32;
+
+    private static final Duration ACCEPT_RETRY = Duration.ofMillis(100);
+
+    private final ServerSocket server;
+    private final Supplier<SSLContext> context;
+    private final BiFunction<JoinRequest, InetAddress, JoinReply> service;
+    private final Duration timeout;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Thread acceptor;
+
+    /** Oldest first. Guarded by itself. */
+    private final List<Socket> connections = new ArrayList<>();
+
+    JoinListener(
+            InetSocketAddress address,
+            Supplier<SSLContext> context,
+            BiFunction<JoinRequest, InetAddress, JoinReply> service,
+            Duration timeout) {
+        try {
+            this.server = new ServerSocket(address.getPort(), MAX_CONNECTIONS, address.getAddress());
+        } catch (IOException e) {
+            throw new SetupException("cannot listen on port " + address.getPort() + ": " + e.getMessage(), e);
+        }
+        this.context = context;
+        this.service = service;
+        this.timeout = timeout;
+        this.acceptor = Thread.ofPlatform().daemon().name("craton-join").start(this::accept);
+    }
+
+    int port() {
+        return server.getLocalPort();
+    }
+
+    private void accept() {
+        while (!server.isClosed()) {
+            try {
+                Socket socket = server.accept();
+                admit(socket);
+                threads.execute(() -> serve(socket));
+            } catch (IOException e) {
+                LockSupport.parkNanos(ACCEPT_RETRY.toNanos());
+            }
+        }
+    }
+
+    /** At the limit, the address with the most connections loses its oldest, so one host cannot keep others out. */
+    private void admit(Socket socket) {
+        synchronized (connections) {
+            connections.add(socket);
+            if (connections.size() > MAX_CONNECTIONS) {
+                List<InetAddress> sources =
+                        connections.stream().map(Socket::getInetAddress).toList();
+                InetAddress busiest =
+                        Collections.max(sources, Comparator.comparingInt(each -> Collections.frequency(sources, each)));
+                Deadline.abort(connections.remove(sources.indexOf(busiest)));
+            }
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            SSLSocket secure = (SSLSocket) context.get().getSocketFactory().createSocket(socket, null, true);
+            secure.setEnabledProtocols(new String[] {"TLSv1.3"});
+            JoinReply reply = answer(socket, secure);
+            try (Deadline _ = new Deadline(socket, timeout);
+                    secure) {
+                new JoinCodec(secure).write(reply);
+            }
+        } catch (IOException e) {
+            // Not logged, because anyone could fill the log. A joining machine reports the failure itself.
+        } finally {
+            synchronized (connections) {
+                connections.remove(socket);
+            }
+        }
+    }
+
+    private JoinReply answer(Socket socket, SSLSocket secure) throws IOException {
+        JoinRequest request;
+        try (Deadline _ = new Deadline(socket, timeout)) {
+            secure.startHandshake();
+            request = new JoinCodec(secure).readRequest();
+        } catch (ProtocolException e) {
+            return new JoinReply.Refused(String.valueOf(e.getMessage()));
+        }
+        return service.apply(request, socket.getInetAddress());
+    }
+
+    /** Frees the port. Requests that have arrived are still answered. */
+    void stopAccepting() {
+        Deadline.abort(server);
+        try {
+            acceptor.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits for the open connections, all of which have deadlines. */
+    @Override
+    public void close() {
+        stopAccepting();
+        threads.close();
+    }
+}

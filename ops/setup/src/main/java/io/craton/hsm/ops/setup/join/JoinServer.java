@@ -1,0 +1,77 @@
+package io.craton.hsm.ops.setup.join;
+
+import io.craton.hsm.ops.setup.cluster.Cluster;
+import io.craton.hsm.ops.setup.cluster.Installation;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/** Answers joining machines for as long as a token is open. */
+public final class JoinServer implements AutoCloseable {
+    public static final int PORT = 7109;
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final Installation installation;
+    private final InstantSource clock;
+    private final AtomicReference<ListenerCertificate> certificate;
+    private final JoinListener listener;
+
+    /** @param log receives one line for each event */
+    public JoinServer(
+            Installation installation,
+            InetSocketAddress address,
+            ClusterApi api,
+            InstantSource clock,
+            Consumer<String> log) {
+        var _ = JoinService.clusterKey(installation);
+        AtomicReference<ListenerCertificate> current = new AtomicReference<>(ListenerCertificate.issue(installation));
+        this.installation = installation;
+        this.clock = clock;
+        this.certificate = current;
+        this.listener = new JoinListener(
+                address,
+                () -> current.get().context(),
+                new JoinService(installation, api, clock, log)::handle,
+                JoinListener.TIMEOUT);
+    }
+
+    public int port() {
+        return listener.port();
+    }
+
+    /** Returns when no token is open any more. The port is then closed. */
+    public void run() throws InterruptedException {
+        while (!stopIfIdle()) {
+            if (!certificate.get().isCurrent(installation)) {
+                certificate.set(ListenerCertificate.issue(installation));
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /** Closes the port under the lock, so that whoever creates the next token sees that a new listener is needed. */
+    private boolean stopIfIdle() {
+        if (hasOpenToken()) {
+            return false;
+        }
+        try (Cluster _ = Cluster.open(installation)) {
+            if (hasOpenToken()) {
+                return false;
+            }
+            listener.stopAccepting();
+            return true;
+        }
+    }
+
+    private boolean hasOpenToken() {
+        return new TokenStore(installation).all().stream().anyMatch(token -> token.openAt(clock.instant()));
+    }
+
+    @Override
+    public void close() {
+        listener.close();
+    }
+}
