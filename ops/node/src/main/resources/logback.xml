@@ -11,10 +11,12 @@
       <pattern>${prefix.${craton.log-format:-plain}} [%thread] %replace(%msg){'[\r\n]+', ' | '}%n%ex</pattern>
     </encoder>
   </appender>
+  <appender name="RECENT" class="io.craton.hsm.ops.node.RecentLogAppender"/>
   <logger name="io.craton" level="INFO"/>
   <!-- It warns at every attempt to reach a peer that is down; the status of the groups tells what matters of it. -->
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="OUT"/>
+    <appender-ref ref="RECENT"/>
   </root>
 </configuration>

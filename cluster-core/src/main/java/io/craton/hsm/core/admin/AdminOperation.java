@@ -152,6 +152,12 @@ public enum AdminOperation {
             Trait.APPROVAL),
     CONFIGURATION_SHOW(
             "configuration.show", GET, "/api/v1/configuration", VIEW_STATUS, "Show the configuration of this node"),
+    DIAGNOSTICS_COLLECT(
+            "diagnostics.collect",
+            POST,
+            "/api/v1/diagnostics",
+            OPERATE_NODES,
+            "Collect the settings, recent log, threads and JVM facts of this node"),
     MECHANISM_LIST(
             "mechanism.list", GET, "/api/v1/mechanisms", VIEW_STATUS, "List mechanisms with their usage and latency"),
     SELF_TEST_LIST(

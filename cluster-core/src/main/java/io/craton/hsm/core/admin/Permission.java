@@ -3,7 +3,7 @@ package io.craton.hsm.core.admin;
 /** An action that an operator may be allowed to perform. Using keys is not one of them: that requires a token's PIN. */
 public enum Permission {
     VIEW_STATUS("see nodes, groups, slots, sessions and metrics"),
-    OPERATE_NODES("drain a node, move leadership, take a snapshot"),
+    OPERATE_NODES("drain a node, move leadership, collect diagnostics"),
     MAKE_BACKUP("make a backup and verify one"),
     CHANGE_CLUSTER_KEY("replace the cluster key"),
     MANAGE_TOKENS("initialise a token, unlock its user PIN"),

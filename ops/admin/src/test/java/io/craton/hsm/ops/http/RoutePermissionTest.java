@@ -112,6 +112,7 @@ class RoutePermissionTest {
                 AdminOperation.APPROVAL_DENY,
                 AdminOperation.TOKEN_SESSION_CLOSE,
                 AdminOperation.PROVIDER_TEST,
+                AdminOperation.DIAGNOSTICS_COLLECT,
                 AdminOperation.SELF_TEST_RUN);
         for (Route<?, ?> route : routes) {
             assertThat(route.operation().supportsApproval())

@@ -97,6 +97,7 @@ public final class AdminCli {
         commands.put("fips", FipsCommands.class);
         commands.put("backup", BackupCommands.class);
         commands.put("audit", AuditCommands.class);
+        commands.put("support-bundle", SupportBundleCommand.class);
         return commands;
     }
 

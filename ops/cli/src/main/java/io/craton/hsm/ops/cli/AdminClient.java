@@ -1,9 +1,6 @@
 package io.craton.hsm.ops.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
 import io.craton.hsm.core.tls.PemFiles;
@@ -49,7 +46,6 @@ final class AdminClient {
     private static final int ALERT_MILLIS = 2_000;
 
     private static final int MAX_RESPONSE_BYTES = 8 * 1024 * 1024;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<String> endpoints;
     private final SSLSocketFactory sockets;
@@ -76,7 +72,7 @@ final class AdminClient {
     /** Calls an operation that changes something. The caller closes {@code body}. */
     JsonNode send(AdminOperation operation, RequestBody body, Object... pathValues) throws CliException {
         HttpMethod method = operation.method();
-        return exchange(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null);
+        return exchange(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null).document();
     }
 
     /** @param path from {@link AdminOperation#pathWith}, optionally followed by a query */
@@ -84,7 +80,7 @@ final class AdminClient {
         int attempts = 1;
         while (true) {
             try {
-                return exchange("GET", path, null);
+                return exchange("GET", path, null).document();
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.UNAVAILABLE || attempts == endpoints.size()) {
                     throw e;
@@ -95,7 +91,15 @@ final class AdminClient {
         }
     }
 
-    private JsonNode exchange(String method, String path, @Nullable RequestBody body) throws CliException {
+    /** Calls an operation without request fields once, and returns the response whatever its status. */
+    ApiReply fetch(AdminOperation operation) throws CliException {
+        HttpMethod method = operation.method();
+        try (RequestBody empty = new RequestBody()) {
+            return exchange(method.name(), operation.pathWith(), method.hasBody() ? empty : null);
+        }
+    }
+
+    private ApiReply exchange(String method, String path, @Nullable RequestBody body) throws CliException {
         byte[] bytes = body == null ? new byte[0] : body.bytes();
         String endpoint = endpoints.get(preferred);
         try {
@@ -203,34 +207,19 @@ final class AdminClient {
         return connection;
     }
 
-    private static JsonNode answer(HttpURLConnection connection, String endpoint) throws IOException, CliException {
+    private static ApiReply answer(HttpURLConnection connection, String endpoint) throws IOException, CliException {
         int status = connection.getResponseCode();
-        JsonNode document;
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
             if (bytes.length > MAX_RESPONSE_BYTES) {
                 throw new CliException(
                         ExitCode.FAILED, endpoint + " sent a response of more than " + MAX_RESPONSE_BYTES + " bytes");
             }
-            document = bytes.length == 0 ? JsonNodeFactory.instance.objectNode() : JSON.readTree(bytes);
-        } catch (JsonProcessingException e) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    endpoint + " returned status " + status
-                            + " with a body that is not JSON; is it a Craton HSM node?");
+            return new ApiReply(endpoint, status, bytes);
         }
-        if (status >= 300) {
-            throw ApiErrors.of(status, document);
-        }
-        if (status == HttpURLConnection.HTTP_ACCEPTED) {
-            throw new CliException(
-                    ExitCode.APPROVAL_PENDING,
-                    PlainText.of(document.path("words").asText("the change requires approval by other operators")));
-        }
-        return document;
     }
 
-    private static SSLSocketFactory sockets(ConnectionSettings settings) throws CliException {
+    static SSLSocketFactory sockets(ConnectionSettings settings) throws CliException {
         try {
             KeyManager[] keys = settings.key().isPresent()
                     ? new KeyManager[] {OperatorKey.read(settings.key().get())}

@@ -35,19 +35,22 @@ abstract class AdminCommand implements Callable<Integer> {
         ConnectionSettings all = options().connection();
         List<AdminClient> clients = new ArrayList<>();
         for (String endpoint : all.endpoints()) {
-            clients.add(client(new ConnectionSettings(List.of(endpoint), all.authorities(), all.key())));
+            clients.add(client(all.only(endpoint)));
         }
         return clients;
     }
 
-    private AdminClient client(ConnectionSettings settings) throws CliException {
-        // With a certificate, use only a sign-in that was made with a certificate. Without one, use only a sign-in that
-        // was made without.
-        Optional<String> token = options()
+    /** The saved sign-in. One that was made with a certificate is used only with a certificate, and vice versa. */
+    final Optional<String> signInToken(ConnectionSettings settings) throws CliException {
+        return options()
                 .savedSignIn()
                 .read()
                 .filter(saved -> saved.withCertificate() == settings.key().isPresent())
                 .map(SavedSignIn.Token::token);
+    }
+
+    private AdminClient client(ConnectionSettings settings) throws CliException {
+        Optional<String> token = signInToken(settings);
         if (settings.key().isEmpty() && token.isEmpty()) {
             throw new CliException(
                     ExitCode.DENIED,

@@ -60,6 +60,11 @@ record ConnectionSettings(List<String> endpoints, Path authorities, Optional<Cli
         endpoints = List.copyOf(endpoints);
     }
 
+    /** The same credentials for a single endpoint. */
+    ConnectionSettings only(String endpoint) {
+        return new ConnectionSettings(List.of(endpoint), authorities, key);
+    }
+
     /** The settings file to use if {@code --config} is absent. */
     static Path defaultFile(Map<String, String> environment) {
         String named = environment.get("CRATON_ADMIN_CONFIG");

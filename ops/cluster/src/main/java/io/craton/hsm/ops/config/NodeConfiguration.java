@@ -31,6 +31,7 @@ import java.util.Set;
  * @param grpc empty if gRPC is disabled
  * @param approvals the number of approvers that each operation requires; operations that are not listed need no
  *     approval
+ * @param settings all of the above as text without secrets, for diagnostics
  */
 public record NodeConfiguration(
         Path file,
@@ -47,7 +48,8 @@ public record NodeConfiguration(
         Audit audit,
         Map<AdminOperation, Integer> approvals,
         Crypto crypto,
-        Limits limits) {
+        Limits limits,
+        EffectiveSettings settings) {
     /** The system property that holds the directory of the provider jars. The launchers set it. */
     public static final String BACKENDS_PROPERTY = "craton.backends-directory";
 

@@ -65,7 +65,8 @@ final class NodeConfigurationReader {
 
     private NodeConfiguration read() throws ConfigurationException {
         Path base = file.getParent() == null ? ABSENT : file.getParent();
-        Section root = Section.root(parse().root(), base, problems);
+        EffectiveSettings settings = new EffectiveSettings();
+        Section root = Section.root(parse().root(), base, problems, settings);
         Cluster cluster = cluster(root.section("cluster"));
         Self self = self(root.section("node"), cluster);
         Tls tls = tls(root.section("tls"));
@@ -86,7 +87,8 @@ final class NodeConfigurationReader {
                 AuditSection.read(root.optionalSection("audit")),
                 approvals(root, admin, signIn),
                 CryptoSection.read(root.optionalSection("crypto"), root.optionalSection("algorithms")),
-                limits(root.optionalSection("limits")));
+                limits(root.optionalSection("limits")),
+ settings);
         root.refuseUnknownKeys();
         if (!problems.isEmpty()) {
             throw problems.toException();

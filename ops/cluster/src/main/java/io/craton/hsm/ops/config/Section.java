@@ -26,18 +26,20 @@ final class Section {
     private final @Nullable ConfigObject values;
     private final Path base;
     private final Problems problems;
+    private final EffectiveSettings settings;
     private final Set<String> known = new TreeSet<>();
 
-    private Section(String path, @Nullable ConfigObject values, Path base, Problems problems) {
+    private Section(String path, @Nullable ConfigObject values, Path base, Problems problems, EffectiveSettings settings) {
         this.path = path;
         this.values = values;
         this.base = base;
         this.problems = problems;
+        this.settings = settings;
     }
 
     /** The whole file. Relative paths are resolved against {@code base}. */
-    static Section root(ConfigObject values, Path base, Problems problems) {
-        return new Section("", values, base, problems);
+    static Section root(ConfigObject values, Path base, Problems problems, EffectiveSettings settings) {
+        return new Section("", values, base, problems, settings);
     }
 
     /** A required sub-section. */
@@ -45,7 +47,7 @@ final class Section {
         ConfigValue value = value(key);
         if (value == null) {
             missing(key, "a section { … }");
-            return new Section(full(key), null, base, problems);
+            return new Section(full(key), null, base, problems, settings);
         }
         return asSection(full(key), value);
     }
@@ -53,7 +55,7 @@ final class Section {
     /** A sub-section that may be omitted because all of its keys have defaults. */
     Section optionalSection(String key) {
         ConfigValue value = value(key);
-        return value == null ? new Section(full(key), null, base, problems) : asSection(full(key), value);
+        return value == null ? new Section(full(key), null, base, problems, settings) : asSection(full(key), value);
     }
 
     /** A required list of objects. */
@@ -81,7 +83,7 @@ final class Section {
         if (!text.isEmpty() && !NAME.matcher(text).matches()) {
             wrong(key, value(key), expected);
         }
-        return text;
+        return settings.show(full(key), text);
     }
 
     /** A required non-empty string. */
@@ -96,6 +98,7 @@ final class Section {
             wrong(key, value, expected);
             return "";
         }
+        settings.text(full(key), value);
         return value.unwrapped().toString();
     }
 
@@ -112,14 +115,14 @@ final class Section {
     int integer(String key, int min, int max, int whenAbsent) {
         ConfigValue value = value(key);
         if (value == null) {
-            return whenAbsent;
+            return settings.show(full(key), whenAbsent);
         }
         OptionalInt number = number(value);
         if (number.isEmpty() || number.getAsInt() < min || number.getAsInt() > max) {
             wrong(key, value, wholeNumber(min, max));
             return 0;
         }
-        return number.getAsInt();
+        return settings.show(full(key), number.getAsInt());
     }
 
     /** Whether {@code key} is set. */
@@ -131,10 +134,10 @@ final class Section {
     boolean flag(String key, boolean whenAbsent) {
         ConfigValue value = value(key);
         if (value == null) {
-            return whenAbsent;
+            return settings.show(full(key), whenAbsent);
         }
         if (value.unwrapped() instanceof Boolean flag) {
-            return flag;
+            return settings.show(full(key), flag);
         }
         wrong(key, value, "true or false");
         return whenAbsent;
@@ -143,14 +146,14 @@ final class Section {
     /** One of {@code words}, with a default. */
     String word(String key, List<String> words, String whenAbsent) {
         if (value(key) == null) {
-            return whenAbsent;
+            return settings.show(full(key), whenAbsent);
         }
         String expected = "one of " + String.join(", ", words);
         String text = string(key, expected);
         if (!text.isEmpty() && !words.contains(text)) {
             wrong(key, value(key), expected);
         }
-        return text;
+        return settings.show(full(key), text);
     }
 
     /** A required list of one or more strings. */
@@ -168,6 +171,7 @@ final class Section {
             wrong(key, value, expected);
             return List.of();
         }
+        settings.text(full(key), list);
         return list.stream().map(entry -> entry.unwrapped().toString()).toList();
     }
 
@@ -197,27 +201,27 @@ final class Section {
             wrong(key, value, "a list of whole numbers from " + min + " to " + max);
             return List.of();
         }
-        return numbers;
+        return settings.show(full(key), numbers);
     }
 
     /** Required paths, each made absolute. */
     List<Path> paths(String key) {
-        return strings(key, "a list of paths").stream()
+        return files(key, strings(key, "a list of paths").stream()
                 .map(text -> base.resolve(text).normalize())
-                .toList();
+                .toList());
     }
 
     /** A required path, made absolute. Returns {@code null} and records a problem if it is missing or malformed. */
     @Nullable
     Path path(String key) {
         String text = string(key, "a path");
-        return text.isEmpty() ? null : base.resolve(text).normalize();
+        return text.isEmpty() ? null : files(key, base.resolve(text).normalize());
     }
 
     /** A path with a default. */
     @Nullable
     Path path(String key, Path whenAbsent) {
-        return value(key) == null ? whenAbsent.toAbsolutePath().normalize() : path(key);
+        return value(key) == null ? settings.show(full(key), whenAbsent.toAbsolutePath().normalize()) : path(key);
     }
 
     /** Records a problem for every key that was not read. Call this last. */
@@ -262,12 +266,20 @@ final class Section {
         }
     }
 
+    private <T> T files(String key, T resolved) {
+        ConfigValue value = value(key);
+        if (value != null) {
+            settings.showUnlessSubstituted(full(key), value, resolved);
+        }
+        return resolved;
+    }
+
     private Section asSection(String name, ConfigValue value) {
         if (value instanceof ConfigObject object) {
-            return new Section(name, object, base, problems);
+            return new Section(name, object, base, problems, settings);
         }
         problems.add(value.origin(), name, "expected a section { … }, found " + describe(value));
-        return new Section(name, null, base, problems);
+        return new Section(name, null, base, problems, settings);
     }
 
     private @Nullable ConfigValue value(String key) {

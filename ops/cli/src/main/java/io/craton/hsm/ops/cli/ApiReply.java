@@ -1,0 +1,59 @@
+package io.craton.hsm.ops.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+
+/** A response of the administration API. */
+final class ApiReply {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final String endpoint;
+    private final int status;
+    private final byte[] body;
+
+    ApiReply(String endpoint, int status, byte[] body) {
+        this.endpoint = endpoint;
+        this.status = status;
+        this.body = body;
+    }
+
+    /** The JSON document of a successful response. */
+    JsonNode document() throws CliException {
+        requireSuccess();
+        return json();
+    }
+
+    /** The text of a successful response. */
+    String text() throws CliException {
+        requireSuccess();
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
+    /** The JSON document of a response with any status. */
+    JsonNode json() throws CliException {
+        try {
+            return body.length == 0 ? JsonNodeFactory.instance.objectNode() : JSON.readTree(body);
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    endpoint + " returned status " + status
+                            + " with a body that is not JSON; is it a Craton HSM node?");
+        }
+    }
+
+    private void requireSuccess() throws CliException {
+        if (status >= 300) {
+            throw ApiErrors.of(status, json());
+        }
+        if (status == HttpURLConnection.HTTP_ACCEPTED) {
+            throw new CliException(
+                    ExitCode.APPROVAL_PENDING,
+                    PlainText.of(json().path("words").asText("the change requires approval by other operators")));
+        }
+    }
+}
