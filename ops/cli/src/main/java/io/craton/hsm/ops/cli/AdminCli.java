@@ -4,6 +4,8 @@ import io.craton.hsm.ops.cli.ConnectionSettings.Key;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,11 +104,24 @@ public final class AdminCli {
     }
 
     public static void main(String[] arguments) {
-        System.exit(execute(arguments));
+        prepareHandshake();
+        System.exit(commandLine(List.of(arguments)).execute(arguments));
     }
 
-    static int execute(String... arguments) {
-        return commandLine(List.of(arguments)).execute(arguments);
+    /**
+     * The JDK computes a table when it first uses the curve P-256, which takes a quarter of the time of a command. This lets
+     * another processor do it while the arguments are parsed.
+     */
+    static void prepareHandshake() {
+        Thread.ofPlatform().daemon().start(() -> {
+            try {
+                KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+                generator.initialize(256);
+                generator.generateKeyPair();
+            } catch (NoSuchAlgorithmException e) {
+                // The handshake fails too, and reports it.
+            }
+        });
     }
 
     /** The complete picocli command tree, for parsing a command without running it. */

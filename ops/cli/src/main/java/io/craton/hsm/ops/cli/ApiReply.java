@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -10,8 +9,6 @@ import java.nio.charset.StandardCharsets;
 
 /** A response of the administration API. */
 final class ApiReply {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final String endpoint;
     private final int status;
     private final byte[] body;
@@ -37,7 +34,7 @@ final class ApiReply {
     /** The JSON document of a response with any status. */
     JsonNode json() throws CliException {
         try {
-            return body.length == 0 ? JsonNodeFactory.instance.objectNode() : JSON.readTree(body);
+            return body.length == 0 ? JsonNodeFactory.instance.objectNode() : JsonTree.parse(body);
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,

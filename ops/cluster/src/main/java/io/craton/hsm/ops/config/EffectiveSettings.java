@@ -26,6 +26,7 @@ public final class EffectiveSettings {
             "name",
             "slots",
             "users",
+            "group",
             "groups",
             "roles",
             "second-factor",
