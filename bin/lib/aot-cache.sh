@@ -32,7 +32,7 @@ train_aot_cache() {
         await_serving
         CRATON_HSM_CONFIG=$home/client.conf "$token_tool" init --module "$module" --label training \
             --so-pin-file "$home/so.pin" --user-pin-file "$home/user.pin"
-        (train_admin_cache "$scratch/admin.aot")
+        (ADMIN_AOT_CACHE_OUTPUT=$scratch/admin.aot admin_program io.craton.hsm.ops.cli.AdminTraining)
         kill -TERM "$(pid_of n1)" "$(pid_of n2)"
         await_cache
     ) >"$scratch/log" 2>&1; then
@@ -42,21 +42,6 @@ train_aot_cache() {
     [ ! -s "$scratch/node.aot" ] || mv "$scratch/node.aot" "$aot_cache"
     [ ! -s "$scratch/admin.aot" ] || mv "$scratch/admin.aot" "$admin_aot_cache"
     rm -rf "$scratch"
-}
-
-# Runs typical craton-admin commands in one JVM, which writes the cache $1 on exit.
-train_admin_cache() {
-    eval "$(print_env)"
-    ADMIN_AOT_CACHE_OUTPUT=$1 timeout "$AOT_TRAINING_SECONDS" "$repo/bin/craton-admin" --train <<EOF
-status
-cluster status -o yaml
-token list -o json
-object generate --slot 0 --type ec --label training --pin-file $home/user.pin
-object list --slot 0 --pin-file $home/user.pin
-session list --slot 0
-fips status
-status --endpoint https://127.0.0.1:1
-EOF
 }
 
 # A second JVM writes the cache, and the exiting node waits for it.

@@ -51,7 +51,8 @@ admin_program() {
     find_java
     set_class_path cli
     # shellcheck disable=SC2046 # words on purpose
-    exec "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" $(aot_flags "$admin_aot_cache" "${ADMIN_AOT_CACHE_OUTPUT:-}") "$@"
+    exec "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" "@$jvm_arguments/admin.args" \
+        $(aot_flags "$admin_aot_cache" "${ADMIN_AOT_CACHE_OUTPUT:-}") "$@"
 }
 
 # Runs a command that creates keys, certificates or configuration.

@@ -125,6 +125,33 @@ stage_manual_page() {
     gzip -9n <"$1" >"$directory/$(basename "$1").gz"
 }
 
+# Runs the main class $2 with the class paths of the programs in $1, such as "setup node".
+packaging_program() {
+    local program paths=()
+    find_java
+    for program in $1; do
+        paths+=("$(class_path "$program" "$build_tree")")
+    done
+    "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" -cp "$(IFS=: && echo "${paths[*]}")" "${@:2}"
+}
+
+# Generates the manual pages (section $3) and the shell completion of a command line, and stages them in $1, such as
+# ROOT/usr/share. $2 is zsh's directory there: vendor-completions on Debian, otherwise site-functions. $4 lists the
+# programs, as for packaging_program. The other arguments are for the class CommandReference.
+stage_command_reference() {
+    local share=$1 zsh=$2 section=$3 generated file name
+    generated=$(mktemp -d "$work/reference.XXXX")
+    packaging_program "$4" io.craton.hsm.ops.program.CommandReference --output "$generated" --section "$section" \
+        --version "$version" --date "$(date -u +%F -d "@$SOURCE_DATE_EPOCH")" "${@:5}"
+    for file in "$generated"/*."$section"; do
+        stage_manual_page "$file" "$share/man"
+    done
+    name=$(basename "$generated"/*.zsh .zsh)
+    # The file is sourced, so it needs no interpreter line.
+    sed '1{/^#!/d}' "$generated/$name.bash" | install -D -m 644 /dev/stdin "$share/bash-completion/completions/$name"
+    install -D -m 644 "$generated/$name.zsh" "$share/zsh/$zsh/_$name"
+}
+
 # Removes what depends on the time and the umask of the build from the tree $1.
 normalise_tree() {
     chmod -R u+w,go-w,a+rX,ug-s "$1"

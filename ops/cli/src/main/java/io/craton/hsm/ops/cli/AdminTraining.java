@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * has no cluster yet. The JVM loads every class of the cache at each start, so commands that are rarely used are left out.
  */
 final class AdminTraining {
-    private static final List<String> COMMANDS = List.of("status", "cluster status -o json", "node list");
+    private static final List<String> COMMANDS = List.of("status", "cluster status -o json", "node list", "token list", "cluster transfer meta n1");
 
     private AdminTraining() {}
 

@@ -14,7 +14,7 @@ final class BackupCommands {
             description = {
                 "Back up tokens, objects, sessions and operators to a file on the node that handles the"
                         + " request (--endpoint).",
-                "To restore it, use 'bin/craton restore'. You also need the cluster key file, which is"
+                "To restore it, use 'craton-hsm restore'. You also need the cluster key file, which is"
                         + " not in the backup."
             })
     static final class Create extends AdminCommand {

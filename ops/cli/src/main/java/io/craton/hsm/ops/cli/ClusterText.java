@@ -67,7 +67,7 @@ final class ClusterText {
         return names.isEmpty()
                 ? ""
                 : PlainText.of("No response from " + names
-                                + ". Run \"bin/craton status\" on the node's machine to find the cause.")
+                                + ". Run \"craton-hsm status\" on the node's machine to find the cause.")
                         + System.lineSeparator();
     }
 

@@ -72,9 +72,15 @@ record ConnectionSettings(List<String> endpoints, Path authorities, Optional<Cli
             return Path.of(named);
         }
         String base = environment.get("XDG_CONFIG_HOME");
-        return (base == null ? Path.of(System.getProperty("user.home"), ".config") : Path.of(base))
+        return (base == null ? home().resolve(".config") : Path.of(base))
                 .resolve("craton")
                 .resolve("admin.conf");
+    }
+
+    /** For a user without a home directory, Java reports "?", which would be a directory in the current one. */
+    private static Path home() {
+        Path home = Path.of(System.getProperty("user.home"));
+        return home.isAbsolute() ? home : Path.of("/nonexistent");
     }
 
     /** @param options settings from the command line */
@@ -123,7 +129,7 @@ record ConnectionSettings(List<String> endpoints, Path authorities, Optional<Cli
             throw new CliException(
                     ExitCode.USAGE,
                     key.option + " is missing: specify the option, set " + key.variable + ", or add '" + key.fileKey
-                            + " = ...' to " + file + " ('bin/craton env' prints the settings of a local cluster)");
+                            + " = ...' to " + file + " ('craton-hsm demo env' or 'bin/craton env' prints the settings of a demo cluster)");
         }
         return value;
     }

@@ -146,7 +146,7 @@ final class NodeCollector {
         add(name, document.toPrettyString() + "\n");
     }
 
-    private void add(String name, String text) {
+    void add(String name, String text) {
         int size = text.getBytes(StandardCharsets.UTF_8).length;
         if (size > MAX_BYTES - bytes) {
             missing.add(new Missing(name, "its " + size + " bytes exceed the limit of " + MAX_BYTES + " bytes per node"));

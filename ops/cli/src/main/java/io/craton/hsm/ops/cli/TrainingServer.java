@@ -20,6 +20,8 @@ import javax.net.ssl.TrustManagerFactory;
 final class TrainingServer implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
 
+    private static final String LENGTH = "Content-Length: ";
+
     private static final String STATUS = """
             {"name": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alarms": [],
              "failureTolerance": {"quorum": true, "nodes": 0, "words": "no further node may fail"},
@@ -73,11 +75,16 @@ final class TrainingServer implements AutoCloseable {
         client.setSoTimeout(TIMEOUT_MILLIS);
         BufferedReader request =
                 new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
-        String line = request.readLine();
-        while (line != null && !line.isEmpty()) {
-            line = request.readLine();
+        long bodyBytes = 0;
+        for (String line = request.readLine(); line != null && !line.isEmpty(); line = request.readLine()) {
+            if (line.startsWith(LENGTH)) {
+                bodyBytes = Long.parseLong(line.substring(LENGTH.length()));
+            }
         }
-        String response = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: " + STATUS.length()
+        if (request.skip(bodyBytes) < bodyBytes) {
+            return;
+        }
+        String response = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n" + LENGTH + STATUS.length()
                 + "\r\n\r\n" + STATUS;
         client.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
     }

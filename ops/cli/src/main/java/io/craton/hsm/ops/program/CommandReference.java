@@ -14,10 +14,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Generates the manual pages and the completion script of a program from its commands. Used by bin/package. */
+/** Generates the manual pages and the completion scripts of a program from its commands. Used by bin/package. */
 @Command(name = "command-reference")
 public final class CommandReference implements Callable<Integer> {
-    @Option(names = "--output", required = true, description = "Directory for NAME*.SECTION and NAME.bash.")
+    @Option(names = "--output", required = true, description = "Directory for NAME*.SECTION, NAME.bash and NAME.zsh.")
     private Path output = Path.of("");
 
     @Option(names = "--section", required = true)
@@ -58,6 +58,7 @@ public final class CommandReference implements Callable<Integer> {
         write(program.getCommandSpec(), new ManualPage(section, version, date), appendix.toString());
         String name = program.getCommandName();
         Files.writeString(output.resolve(name + ".bash"), AutoComplete.bash(name, program));
+        Files.writeString(output.resolve(name + ".zsh"), ZshCompletion.of(program.getCommandSpec()));
         return ExitCode.OK;
     }
 

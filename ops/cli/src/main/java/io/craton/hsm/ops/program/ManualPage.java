@@ -65,7 +65,7 @@ record ManualPage(int section, String version, LocalDate date) {
     }
 
     /** The first sentence of the description. */
-    private static String summary(CommandSpec command) {
+    static String summary(CommandSpec command) {
         List<String> description = description(command);
         if (description.isEmpty()) {
             throw new IllegalArgumentException(command.qualifiedName() + " has no description");

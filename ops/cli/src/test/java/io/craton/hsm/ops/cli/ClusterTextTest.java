@@ -12,7 +12,7 @@ class ClusterTextTest {
     @Test
     void saysWhereToFindOutWhyANodeIsDown() throws JsonProcessingException {
         assertThat(overview("{'name': 'n1', 'answers': true}, {'name': 'n2', 'answers': false}"))
-                .contains("No response from n2. Run \"bin/craton status\" on the node's machine to find the cause.");
+                .contains("No response from n2. Run \"craton-hsm status\" on the node's machine to find the cause.");
         assertThat(overview("{'name': 'n1', 'answers': true}")).doesNotContain("No response");
     }
 

@@ -104,7 +104,8 @@ class CommandLineIT {
                 .replace("--slot 1", "--slot SECOND")
                 .replace("--slot 0", "--slot " + cluster.slot())
                 .replace("SECOND", String.valueOf(second))
-                .replace(cluster.home() + "/audit", directory + "/audit");
+                .replace(cluster.home() + "/audit", directory + "/audit")
+.replace(cluster.home() + "/support.zip", directory + "/support.zip");
         if (command.endsWith("OBJECT")) {
             JsonNode keys = admin.json("object list --slot " + second + " --pin-file " + cluster.pinFile());
             return text.replace("OBJECT", keys.at("/objects/0/object").asText());

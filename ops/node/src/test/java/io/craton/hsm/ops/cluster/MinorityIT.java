@@ -15,6 +15,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Kills two of three nodes while applications use the third, which may continue to verify signatures. */
 @Tag("faults")
@@ -33,6 +34,9 @@ class MinorityIT {
     private static final String ALONE = TestCluster.VERIFYING;
 
     private final TestCluster cluster = TestCluster.shared();
+
+    @TempDir
+    Path directory;
 
     @AfterEach
     void repair() {
@@ -104,12 +108,23 @@ class MinorityIT {
         long known = System.nanoTime();
         signer.awaitOperationsAfter(killed + LEASE.toNanos(), 20);
         verifier.awaitOperationsAfter(killed + LEASE.toNanos(), 20);
+        checkSupportBundle();
         long ending = System.nanoTime();
         CompletableFuture<Void> starting = CompletableFuture.runAsync(() -> cluster.craton("start", "n1"));
         awaitState(state -> !state.equals("no-majority"));
         long over = System.nanoTime();
         starting.join();
         return new Outage(killed, known, ending, over);
+    }
+
+    private void checkSupportBundle() {
+        SupportBundle bundle = SupportBundle.collect(AdminProgram.demo(cluster, directory), directory.resolve("bundle.zip"), "");
+
+        assertThat(bundle.manifest().at("/membersNotReached")).hasToString("[\"n1\",\"n2\"]");
+        assertThat(bundle.file(0, "connection.txt")).contains("TCP connection failed");
+        assertThat(bundle.file(2, "status.txt")).contains("NO QUORUM", "Not responding");
+        assertThat(bundle.file(2, "log.txt")).contains("io.craton.hsm");
+        assertThat(bundle.file(2, "threads.txt")).contains("Deadlocked: none");
     }
 
     /** Polls the remaining node on its socket, which is fast. */

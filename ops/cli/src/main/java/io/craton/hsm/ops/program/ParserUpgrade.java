@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.cli;
+package io.craton.hsm.ops.program;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +17,7 @@ import picocli.CommandLine;
 /**
  * Writes a copy of picocli's classes in the format of Java 8, with the same instructions and added stack maps. picocli is
  * compiled for Java 5, and the start-up cache of JDK 25 cannot contain such classes. Loading and verifying them at each
- * start takes a quarter of the time of a command.
+ * start takes a quarter of the time of a command. Used by bin/package.
  */
 final class ParserUpgrade {
     private static final ClassTransform TO_JAVA_8 = ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)
@@ -34,7 +34,9 @@ final class ParserUpgrade {
                 ZipOutputStream target = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[0])))) {
             for (ZipEntry entry : source.stream().filter(it -> it.getName().startsWith("picocli/") && !it.isDirectory()).toList()) {
                 try (InputStream in = source.getInputStream(entry)) {
-                    target.putNextEntry(new ZipEntry(entry.getName()));
+                    ZipEntry copy = new ZipEntry(entry.getName());
+                    copy.setTimeLocal(entry.getTimeLocal());
+                    target.putNextEntry(copy);
                     target.write(format.transformClass(format.parse(in.readAllBytes()), TO_JAVA_8));
                 }
             }
