@@ -48,14 +48,14 @@ class EffectiveSettingsTest {
     @Test
     void hidesTextFromTheEnvironmentInSettingsAndLogs() throws Exception {
         EffectiveSettings settings = new NodeFiles(directory)
-                .with("node.data-directory", "\"data\"${PATH}")
+                .with("audit.checkpoint-file", "\"data\"${PATH}")
                 .with("gateway.applications", "[{ name = ${PATH}, slots = all }, { name = a, users = [b, ${PATH}], slots = all }]")
                 .load()
                 .settings();
 
         assertThat(settings.describe().lines())
                 .contains(
-                        "node.data-directory = (from the environment)",
+                        "audit.checkpoint-file = (from the environment)",
                         "gateway.applications[0].name = (from the environment)",
                         "gateway.applications[1].users = (from the environment)")
                 .noneMatch(line -> line.contains(PATH));
