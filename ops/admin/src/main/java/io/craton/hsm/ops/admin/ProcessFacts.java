@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * and JVM options with free text can contain secrets.
  */
 public final class ProcessFacts {
-    private static final List<String> PROPERTIES =
-            List.of("java.vendor", "java.runtime.version", "java.vm.name", "java.vm.info", "os.name", "os.version", "os.arch");
+    private static final List<String> PROPERTIES = List.of(
+            "java.vendor", "java.runtime.version", "java.vm.name", "java.vm.info", "os.name", "os.version", "os.arch");
 
     /** JVM options that are a switch or have a number as their value. */
     private static final Pattern SHOWN_OPTION =
@@ -50,7 +50,9 @@ public final class ProcessFacts {
 
     public static String describe(Path dataDirectory) {
         StringBuilder text = new StringBuilder(section("JVM", jvm()))
-                .append(section("JVM options", options(ManagementFactory.getRuntimeMXBean().getInputArguments())))
+                .append(section(
+                        "JVM options",
+                        options(ManagementFactory.getRuntimeMXBean().getInputArguments())))
                 .append(section("File system of the data directory", disk(dataDirectory)));
         FILES.forEach(file -> text.append(section(file.name(), file.read())));
         return text.toString();
@@ -68,12 +70,14 @@ public final class ProcessFacts {
                 "heap: " + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage(),
                 "non-heap: " + ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage());
         Stream<String> collectors = ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .map(it -> it.getName() + ": " + it.getCollectionCount() + " collections in " + it.getCollectionTime() + " ms");
+                .map(it -> it.getName() + ": " + it.getCollectionCount() + " collections in " + it.getCollectionTime()
+                        + " ms");
         return Stream.of(properties, usage, collectors).flatMap(lines -> lines).collect(Collectors.joining("\n"));
     }
 
     static String options(List<String> all) {
-        List<String> shown = all.stream().filter(SHOWN_OPTION.asMatchPredicate()).toList();
+        List<String> shown =
+                all.stream().filter(SHOWN_OPTION.asMatchPredicate()).toList();
         return String.join("\n", shown) + "\n(options omitted: " + (all.size() - shown.size()) + ")";
     }
 

@@ -18,7 +18,13 @@ final class DiagnosticsResource {
      * @param time the node's clock, ISO 8601
      */
     record Diagnostics(
-            String node, String version, String time, String configuration, String process, String log, String threads) {}
+            String node,
+            String version,
+            String time,
+            String configuration,
+            String process,
+            String log,
+            String threads) {}
 
     private final NodeConfiguration configuration;
     private final String version;

@@ -72,7 +72,8 @@ final class AdminClient {
     /** Calls an operation that changes something. The caller closes {@code body}. */
     JsonNode send(AdminOperation operation, RequestBody body, Object... pathValues) throws CliException {
         HttpMethod method = operation.method();
-        return exchange(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null).document();
+        return exchange(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null)
+                .document();
     }
 
     /** @param path from {@link AdminOperation#pathWith}, optionally followed by a query */

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * has no cluster yet. The JVM loads every class of the cache at each start, so commands that are rarely used are left out.
  */
 final class AdminTraining {
-    private static final List<String> COMMANDS = List.of("status", "cluster status -o json", "node list", "token list", "cluster transfer meta n1");
+    private static final List<String> COMMANDS =
+            List.of("status", "cluster status -o json", "node list", "token list", "cluster transfer meta n1");
 
     private AdminTraining() {}
 
@@ -43,7 +44,8 @@ final class AdminTraining {
                     "--certificate=" + key.certificate(),
                     "--private-key=" + key.privateKey());
             for (String command : COMMANDS) {
-                List<String> words = Stream.concat(Stream.of(command.split(" ")), options.stream()).toList();
+                List<String> words = Stream.concat(Stream.of(command.split(" ")), options.stream())
+                        .toList();
                 int exitCode = AdminCli.commandLine(words)
                         .setOut(new PrintWriter(Writer.nullWriter()))
                         .execute(words.toArray(String[]::new));

@@ -28,7 +28,8 @@ final class BundleManifest {
             entry.put("node", result.node().orElse(null)).put("directory", result.directory());
             result.files().forEach(entry.putArray("files")::add);
             ArrayNode missing = entry.putArray("missing");
-            result.missing().forEach(it -> missing.addObject().put("what", it.what()).put("reason", it.reason()));
+            result.missing()
+                    .forEach(it -> missing.addObject().put("what", it.what()).put("reason", it.reason()));
         }
         membersNotReached().forEach(document.putArray("membersNotReached")::add);
         return document;
@@ -46,13 +47,15 @@ final class BundleManifest {
     String summary() {
         List<String> lines = new ArrayList<>();
         for (NodeCollector.Result result : results) {
-            lines.add(result.endpoint() + result.node().map(name -> " (" + name + ")").orElse("")
+            lines.add(result.endpoint()
+                    + result.node().map(name -> " (" + name + ")").orElse("")
                     + (result.missing().isEmpty() ? ": complete" : ": incomplete"));
             result.missing().forEach(it -> lines.add("  missing " + it.what() + ": " + it.reason()));
         }
         Set<String> members = membersNotReached();
         if (!members.isEmpty()) {
-            lines.add("Members not reached: " + String.join(", ", members) + ". Check that --endpoint lists all nodes.");
+            lines.add(
+                    "Members not reached: " + String.join(", ", members) + ". Check that --endpoint lists all nodes.");
         }
         if (results.stream().anyMatch(result -> result.node().isEmpty())) {
             lines.add("For a node that does not answer, also save its log: journalctl -u craton-hsm, or kubectl logs.");

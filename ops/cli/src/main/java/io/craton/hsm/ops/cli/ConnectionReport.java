@@ -43,7 +43,9 @@ record ConnectionReport(String text, Optional<String> failure) {
 
     private static List<String> certificates(String use, Path file) {
         try {
-            return PemFiles.certificates(file).stream().map(it -> use + ": " + describe(it)).toList();
+            return PemFiles.certificates(file).stream()
+                    .map(it -> use + ": " + describe(it))
+                    .toList();
         } catch (TlsFilesException e) {
             return List.of(use + ": " + e.getMessage());
         }
@@ -56,7 +58,8 @@ record ConnectionReport(String text, Optional<String> failure) {
         try (Socket plain = new Socket()) {
             URI endpoint = URI.create(settings.endpoints().getFirst());
             InetAddress[] addresses = InetAddress.getAllByName(endpoint.toURL().getHost());
-            lines.add(step + ": " + Arrays.stream(addresses).map(InetAddress::getHostAddress).toList());
+            lines.add(step + ": "
+                    + Arrays.stream(addresses).map(InetAddress::getHostAddress).toList());
             step = "TCP connection";
             long start = System.nanoTime();
             int port = endpoint.getPort() < 0 ? HTTPS_PORT : endpoint.getPort();
@@ -82,7 +85,8 @@ record ConnectionReport(String text, Optional<String> failure) {
             socket.setSSLParameters(parameters);
             socket.startHandshake();
             List<String> lines = new ArrayList<>();
-            lines.add("TLS handshake: " + socket.getSession().getProtocol() + ", " + socket.getSession().getCipherSuite());
+            lines.add("TLS handshake: " + socket.getSession().getProtocol() + ", "
+                    + socket.getSession().getCipherSuite());
             for (Certificate certificate : socket.getSession().getPeerCertificates()) {
                 lines.add("Node certificate: " + describe((X509Certificate) certificate));
             }
@@ -93,7 +97,8 @@ record ConnectionReport(String text, Optional<String> failure) {
     private static String describe(X509Certificate certificate) {
         return certificate.getSubjectX500Principal() + "; issued by " + certificate.getIssuerX500Principal()
                 + "; serial " + certificate.getSerialNumber().toString(16) + "; valid from "
-                + certificate.getNotBefore().toInstant() + " to " + certificate.getNotAfter().toInstant();
+                + certificate.getNotBefore().toInstant() + " to "
+                + certificate.getNotAfter().toInstant();
     }
 
     private static String text(List<String> lines) {

@@ -129,7 +129,8 @@ record ConnectionSettings(List<String> endpoints, Path authorities, Optional<Cli
             throw new CliException(
                     ExitCode.USAGE,
                     key.option + " is missing: specify the option, set " + key.variable + ", or add '" + key.fileKey
-                            + " = ...' to " + file + " ('craton-hsm demo env' or 'bin/craton env' prints the settings of a demo cluster)");
+                            + " = ...' to " + file
+                            + " ('craton-hsm demo env' or 'bin/craton env' prints the settings of a demo cluster)");
         }
         return value;
     }

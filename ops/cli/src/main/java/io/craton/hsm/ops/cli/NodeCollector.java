@@ -59,7 +59,8 @@ final class NodeCollector {
         this.token = token;
         this.archive = archive;
         this.endpoint = settings.endpoints().getFirst();
-        this.directory = AdminCommand.encoded(endpoint.substring("https://".length())).replace("%3A", "_");
+        this.directory =
+                AdminCommand.encoded(endpoint.substring("https://".length())).replace("%3A", "_");
     }
 
     /** @throws UncheckedIOException if the archive cannot be written */
@@ -69,7 +70,8 @@ final class NodeCollector {
             ConnectionReport connection = ConnectionReport.ofEndpoint(settings);
             add("connection.txt", connection.text());
             if (connection.failure().isPresent()) {
-                throw new CliException(ExitCode.UNAVAILABLE, connection.failure().get());
+                throw new CliException(
+                        ExitCode.UNAVAILABLE, connection.failure().get());
             }
             collect(new AdminClient(settings, token));
         });
@@ -81,7 +83,10 @@ final class NodeCollector {
         attempt("configuration, process facts, log and threads", () -> diagnostics(client));
         attempt("health checks", () -> health(client));
         attempt("status", () -> status(client));
-        attempt("metrics", () -> add("metrics.txt", client.fetch(AdminOperation.METRICS_READ).text()));
+        attempt(
+                "metrics",
+                () -> add(
+                        "metrics.txt", client.fetch(AdminOperation.METRICS_READ).text()));
         attempt("self-tests", () -> add("self-tests.json", client.call(AdminOperation.SELF_TEST_LIST)));
         attempt("audit status", () -> add("audit-status.json", client.call(AdminOperation.AUDIT_STATUS)));
         attempt("key replacement status", () -> add("key-status.json", client.call(AdminOperation.CLUSTER_KEY_SHOW)));
@@ -130,7 +135,10 @@ final class NodeCollector {
         cluster.path("nodes").forEach(member -> members.add(member.path("name").asText()));
         TextTable alarms = new TextTable("ALARM", "SUBJECT", "DESCRIPTION");
         cluster.path("alarms")
-                .forEach(it -> alarms.row(it.path("severity").asText(), it.path("subject").asText(), it.path("words").asText()));
+                .forEach(it -> alarms.row(
+                        it.path("severity").asText(),
+                        it.path("subject").asText(),
+                        it.path("words").asText()));
         add("status.json", cluster);
         add(
                 "status.txt",
@@ -149,7 +157,8 @@ final class NodeCollector {
     void add(String name, String text) {
         int size = text.getBytes(StandardCharsets.UTF_8).length;
         if (size > MAX_BYTES - bytes) {
-            missing.add(new Missing(name, "its " + size + " bytes exceed the limit of " + MAX_BYTES + " bytes per node"));
+            missing.add(
+                    new Missing(name, "its " + size + " bytes exceed the limit of " + MAX_BYTES + " bytes per node"));
             return;
         }
         try {

@@ -64,7 +64,8 @@ final class SupportBundleCommand extends AdminCommand {
     }
 
     private static Path defaultFile() {
-        DateTimeFormatter time = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+        DateTimeFormatter time =
+                DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
         return Path.of("craton-support-" + time.format(Instant.now()) + ".zip");
     }
 

@@ -58,7 +58,10 @@ final class TrainingCertificates {
         pem(directory.resolve(AUTHORITY), "CERTIFICATE", root);
         return new ClientKey(
                 pem(directory.resolve("holder.pem"), "CERTIFICATE", leaf),
-                pem(directory.resolve("holder.key"), "PRIVATE KEY", holder.getPrivate().getEncoded()));
+                pem(
+                        directory.resolve("holder.key"),
+                        "PRIVATE KEY",
+                        holder.getPrivate().getEncoded()));
     }
 
     private static byte[] certificate(X500Principal subject, KeyPair holder, KeyPair authority, String extensions)
@@ -101,7 +104,8 @@ final class TrainingCertificates {
     }
 
     private static Path pem(Path file, String label, byte[] der) throws IOException {
-        String text = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
+        String text = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(der);
         return Files.writeString(file, "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n");
     }
 }

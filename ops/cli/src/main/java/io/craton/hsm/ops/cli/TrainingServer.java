@@ -84,8 +84,8 @@ final class TrainingServer implements AutoCloseable {
         if (request.skip(bodyBytes) < bodyBytes) {
             return;
         }
-        String response = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n" + LENGTH + STATUS.length()
-                + "\r\n\r\n" + STATUS;
+        String response = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n" + LENGTH
+                + STATUS.length() + "\r\n\r\n" + STATUS;
         client.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
     }
 

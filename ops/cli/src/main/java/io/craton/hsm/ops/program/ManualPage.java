@@ -55,13 +55,18 @@ record ManualPage(int section, String version, LocalDate date) {
     private static List<String> footer(CommandSpec command) {
         List<String> footer = lines(command.usageMessage().footer());
         CommandSpec root = command.root();
-        boolean inherited = command.parent() != null && footer.equals(lines(root.usageMessage().footer()));
+        boolean inherited = command.parent() != null
+                && footer.equals(lines(root.usageMessage().footer()));
         return inherited ? List.of() : footer;
     }
 
     /** Help texts are format strings. */
     private static List<String> lines(String[] texts) {
-        return String.join("\n", texts).replace("%n", "\n").replace("%%", "%").lines().toList();
+        return String.join("\n", texts)
+                .replace("%n", "\n")
+                .replace("%%", "%")
+                .lines()
+                .toList();
     }
 
     /** The first sentence of the description. */
@@ -88,7 +93,8 @@ record ManualPage(int section, String version, LocalDate date) {
                 .forEach(option -> words.add(label(option)));
         command.positionalParameters().stream()
                 .filter(parameter -> !parameter.hidden())
-                .forEach(parameter -> words.add(parameter.required() ? label(parameter) : "[" + label(parameter) + "]"));
+                .forEach(
+                        parameter -> words.add(parameter.required() ? label(parameter) : "[" + label(parameter) + "]"));
         if (!subcommands(command).isEmpty()) {
             words.add(italic("COMMAND"));
         }
@@ -141,7 +147,8 @@ record ManualPage(int section, String version, LocalDate date) {
             if (!line.isBlank()) {
                 if (line.startsWith(" ")) {
                     text.append(text.isEmpty() ? "" : ".br\n");
-                } else if (!text.isEmpty() && (previous.isBlank() || previous.startsWith(" ") || previous.endsWith("."))) {
+                } else if (!text.isEmpty()
+                        && (previous.isBlank() || previous.startsWith(" ") || previous.endsWith("."))) {
                     text.append(separator).append('\n');
                 }
                 text.append("\\&").append(escape(line)).append('\n');

@@ -28,11 +28,17 @@ final class ParserUpgrade {
 
     /** @param arguments the jar file to create */
     public static void main(String[] arguments) throws IOException, URISyntaxException {
-        Path original = Path.of(CommandLine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path original = Path.of(CommandLine.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         ClassFile format = ClassFile.of(ClassFile.StackMapsOption.GENERATE_STACK_MAPS);
         try (ZipFile source = new ZipFile(original.toFile());
                 ZipOutputStream target = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[0])))) {
-            for (ZipEntry entry : source.stream().filter(it -> it.getName().startsWith("picocli/") && !it.isDirectory()).toList()) {
+            for (ZipEntry entry : source.stream()
+                    .filter(it -> it.getName().startsWith("picocli/") && !it.isDirectory())
+                    .toList()) {
                 try (InputStream in = source.getInputStream(entry)) {
                     ZipEntry copy = new ZipEntry(entry.getName());
                     copy.setTimeLocal(entry.getTimeLocal());

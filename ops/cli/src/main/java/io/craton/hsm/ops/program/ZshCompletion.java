@@ -30,7 +30,8 @@ final class ZshCompletion {
         List<CommandSpec> subcommands = ManualPage.subcommands(command);
         if (subcommands.isEmpty()) {
             command.positionalParameters()
-                    .forEach(parameter -> specifications.add(quote((parameter.isMultiValue() ? "*" : "") + value(parameter))));
+                    .forEach(parameter ->
+                            specifications.add(quote((parameter.isMultiValue() ? "*" : "") + value(parameter))));
         } else {
             specifications.addAll(List.of("': :->command'", "'*:: :->arguments'"));
         }
@@ -47,7 +48,9 @@ final class ZshCompletion {
             return "";
         }
         StringBuilder text = new StringBuilder("    local -a choices=(\n");
-        subcommands.forEach(it -> text.append("        ").append(quote(it.name() + ":" + ManualPage.summary(it))).append('\n'));
+        subcommands.forEach(it -> text.append("        ")
+                .append(quote(it.name() + ":" + ManualPage.summary(it)))
+                .append('\n'));
         text.append("    )\n    case $state:$words[1] in\n        command:*) _describe command choices ;;\n");
         subcommands.forEach(it -> text.append("        arguments:" + it.name() + ") " + function(it) + " ;;\n"));
         return text.append("    esac\n").toString();
@@ -64,7 +67,8 @@ final class ZshCompletion {
         String label = argument.paramLabel();
         String action = label.contains("FILE") || label.contains("DIR") || label.contains("PATH") ? "_files" : " ";
         Iterable<String> candidates = Objects.requireNonNullElse(argument.completionCandidates(), List.of());
-        return ":" + escape(label) + ":" + (candidates.iterator().hasNext() ? "(" + String.join(" ", candidates) + ")" : action);
+        return ":" + escape(label) + ":"
+                + (candidates.iterator().hasNext() ? "(" + String.join(" ", candidates) + ")" : action);
     }
 
     private static String escape(String text) {

@@ -63,7 +63,8 @@ class SupportBundleTest {
     void saysWhyNoNodeIsReachableInAPrivateFile() throws IOException {
         assertThat(collect(NOBODY + "," + NOBODY + ",https://[")).isEqualTo(ExitCode.OK);
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(bundle))).isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(bundle)))
+                .isEqualTo("rw-------");
         assertThat(entry("manifest.json")).contains("TCP connection failed", "Name resolution failed");
         assertThat(entry("127.0.0.1_1/connection.txt")).contains("Name resolution: [127.0.0.1]");
         assertThat(entry("client.txt")).contains("CA certificate: CN=Training CA", "Client certificate: CN=n1");

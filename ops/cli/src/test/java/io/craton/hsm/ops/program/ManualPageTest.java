@@ -18,7 +18,9 @@ class ManualPageTest {
 
     private static void check(CommandSpec command) {
         String text = PAGE.text(command, "").replace("\\-", "-");
-        assertThat(text).contains(".SH NAME\n" + command.qualifiedName("-") + " - ").doesNotContain("${", "%n");
+        assertThat(text)
+                .contains(".SH NAME\n" + command.qualifiedName("-") + " - ")
+                .doesNotContain("${", "%n");
         for (OptionSpec option : command.options()) {
             if (!option.inherited() && !option.usageHelp() && !option.versionHelp()) {
                 assertThat(text).contains("\\fB" + option.longestName() + "\\fR");

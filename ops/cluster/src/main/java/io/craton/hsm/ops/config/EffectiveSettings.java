@@ -95,7 +95,8 @@ public final class EffectiveSettings {
     /** Removes from a log what {@link #describe} does not show: values from the environment, and details of URLs. */
     public String redact(String log) {
         String redacted = withoutUrlDetails(log);
-        for (String text : environmentTexts.values().stream().flatMap(Set::stream)
+        for (String text : environmentTexts.values().stream()
+                .flatMap(Set::stream)
                 .filter(text -> text.length() >= MIN_SECRET_LENGTH)
                 .sorted(Comparator.comparing(String::length).reversed())
                 .toList()) {

@@ -88,7 +88,7 @@ final class NodeConfigurationReader {
                 approvals(root, admin, signIn),
                 CryptoSection.read(root.optionalSection("crypto"), root.optionalSection("algorithms")),
                 limits(root.optionalSection("limits")),
- settings);
+                settings);
         root.refuseUnknownKeys();
         if (!problems.isEmpty()) {
             throw problems.toException();

@@ -29,7 +29,8 @@ final class Section {
     private final EffectiveSettings settings;
     private final Set<String> known = new TreeSet<>();
 
-    private Section(String path, @Nullable ConfigObject values, Path base, Problems problems, EffectiveSettings settings) {
+    private Section(
+            String path, @Nullable ConfigObject values, Path base, Problems problems, EffectiveSettings settings) {
         this.path = path;
         this.values = values;
         this.base = base;
@@ -206,9 +207,11 @@ final class Section {
 
     /** Required paths, each made absolute. */
     List<Path> paths(String key) {
-        return files(key, strings(key, "a list of paths").stream()
-                .map(text -> base.resolve(text).normalize())
-                .toList());
+        return files(
+                key,
+                strings(key, "a list of paths").stream()
+                        .map(text -> base.resolve(text).normalize())
+                        .toList());
     }
 
     /** A required path, made absolute. Returns {@code null} and records a problem if it is missing or malformed. */
@@ -221,7 +224,9 @@ final class Section {
     /** A path with a default. */
     @Nullable
     Path path(String key, Path whenAbsent) {
-        return value(key) == null ? settings.show(full(key), whenAbsent.toAbsolutePath().normalize()) : path(key);
+        return value(key) == null
+                ? settings.show(full(key), whenAbsent.toAbsolutePath().normalize())
+                : path(key);
     }
 
     /** Records a problem for every key that was not read. Call this last. */

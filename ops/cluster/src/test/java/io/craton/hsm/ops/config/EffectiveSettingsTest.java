@@ -41,7 +41,8 @@ class EffectiveSettingsTest {
                 .contains("audit.witness.url = https://witness.example:8443/(omitted)\n")
                 .contains("sign-in.oidc[0].client.id = (omitted)\n", "sign-in.oidc[0].issuer = https://idp.example\n")
                 .doesNotContain("SECRET");
-        assertThat(settings.redact("to https://a:SECRET@b.example/SECRET: failed, see http://c?SECRET and pekko://x@y:1/z"))
+        assertThat(settings.redact(
+                        "to https://a:SECRET@b.example/SECRET: failed, see http://c?SECRET and pekko://x@y:1/z"))
                 .isEqualTo("to https://b.example/(omitted) failed, see http://c/(omitted) and pekko://x@y:1/z");
     }
 
@@ -49,7 +50,9 @@ class EffectiveSettingsTest {
     void hidesTextFromTheEnvironmentInSettingsAndLogs() throws Exception {
         EffectiveSettings settings = new NodeFiles(directory)
                 .with("audit.checkpoint-file", "\"data\"${PATH}")
-                .with("gateway.applications", "[{ name = ${PATH}, slots = all }, { name = a, users = [b, ${PATH}], slots = all }]")
+                .with(
+                        "gateway.applications",
+                        "[{ name = ${PATH}, slots = all }, { name = a, users = [b, ${PATH}], slots = all }]")
                 .load()
                 .settings();
 

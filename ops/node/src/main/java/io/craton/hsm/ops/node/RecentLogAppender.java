@@ -14,8 +14,8 @@ import java.util.List;
  */
 public final class RecentLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     /** Our own code logs no secrets. Ratis sees only encrypted entries, and Pekko's cluster logs only membership. */
-    private static final List<String> SHOWN_LOGGERS =
-            List.of("io.craton.", "org.apache.ratis.", "org.apache.pekko.cluster.Cluster", "org.apache.pekko.cluster.sbr.");
+    private static final List<String> SHOWN_LOGGERS = List.of(
+            "io.craton.", "org.apache.ratis.", "org.apache.pekko.cluster.Cluster", "org.apache.pekko.cluster.sbr.");
 
     private static final int MAX_CAUSES = 4;
     private static final int MAX_FRAMES = 12;
@@ -30,8 +30,8 @@ public final class RecentLogAppender extends UnsynchronizedAppenderBase<ILogging
         String message = SHOWN_LOGGERS.stream().anyMatch(logger::startsWith)
                 ? String.valueOf(event.getFormattedMessage()).replaceAll("\\p{Cntrl}+", " | ")
                 : "(message omitted)";
-        StringBuilder entry = new StringBuilder(Instant.ofEpochMilli(event.getTimeStamp()) + " " + event.getLevel() + " "
-                + logger + " [" + event.getThreadName() + "] " + message);
+        StringBuilder entry = new StringBuilder(Instant.ofEpochMilli(event.getTimeStamp()) + " " + event.getLevel()
+                + " " + logger + " [" + event.getThreadName() + "] " + message);
         IThrowableProxy cause = event.getThrowableProxy();
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
             entry.append(i == 0 ? "\n" : "\nCaused by: ").append(cause.getClassName());

@@ -105,7 +105,7 @@ class CommandLineIT {
                 .replace("--slot 0", "--slot " + cluster.slot())
                 .replace("SECOND", String.valueOf(second))
                 .replace(cluster.home() + "/audit", directory + "/audit")
-.replace(cluster.home() + "/support.zip", directory + "/support.zip");
+                .replace(cluster.home() + "/support.zip", directory + "/support.zip");
         if (command.endsWith("OBJECT")) {
             JsonNode keys = admin.json("object list --slot " + second + " --pin-file " + cluster.pinFile());
             return text.replace("OBJECT", keys.at("/objects/0/object").asText());

@@ -118,7 +118,8 @@ class MinorityIT {
     }
 
     private void checkSupportBundle() {
-        SupportBundle bundle = SupportBundle.collect(AdminProgram.demo(cluster, directory), directory.resolve("bundle.zip"), "");
+        SupportBundle bundle =
+                SupportBundle.collect(AdminProgram.demo(cluster, directory), directory.resolve("bundle.zip"), "");
 
         assertThat(bundle.manifest().at("/membersNotReached")).hasToString("[\"n1\",\"n2\"]");
         assertThat(bundle.file(0, "connection.txt")).contains("TCP connection failed");

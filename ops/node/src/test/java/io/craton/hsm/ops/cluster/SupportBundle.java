@@ -29,7 +29,8 @@ record SupportBundle(JsonNode manifest, Map<String, String> files) {
         Map<String, String> files = new TreeMap<>();
         try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
-                files.put(entry.getName(), RawFiles.text(zip.getInputStream(entry).readAllBytes()));
+                files.put(
+                        entry.getName(), RawFiles.text(zip.getInputStream(entry).readAllBytes()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

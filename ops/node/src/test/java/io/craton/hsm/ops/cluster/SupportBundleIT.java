@@ -46,7 +46,9 @@ class SupportBundleIT {
         admin.done("object list --slot 0 --pin-file " + cluster.pinFile());
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
             api.post("/api/v1/slots/0/sessions", "{\"pin\":[\"" + WRONG_PIN + "\"");
-            api.post("/api/v1/sign-in", "{\"provider\":\"local\",\"name\":\"support\",\"password\":\"" + WRONG_PASSWORD + "\"}");
+            api.post(
+                    "/api/v1/sign-in",
+                    "{\"provider\":\"local\",\"name\":\"support\",\"password\":\"" + WRONG_PASSWORD + "\"}");
         }
         bundle = SupportBundle.collect(admin, directory.resolve("bundle.zip"), "");
     }
@@ -55,7 +57,8 @@ class SupportBundleIT {
     void containsTheDiagnosticsOfEveryNode() {
         for (int i = 0; i < 3; i++) {
             assertThat(bundle.manifest().at("/endpoints/" + i + "/missing")).isEmpty();
-            assertThat(bundle.file(i, "configuration.txt")).contains("node.name = n" + (i + 1), "cluster.token-groups = 3");
+            assertThat(bundle.file(i, "configuration.txt"))
+                    .contains("node.name = n" + (i + 1), "cluster.token-groups = 3");
             assertThat(bundle.file(i, "process.txt")).contains("java.runtime.version: 25", "-Xmx", "MemTotal");
             assertThat(bundle.file(i, "threads.txt")).contains("DiagnosticsResource");
             assertThat(bundle.file(i, "metrics.txt")).contains("craton_node_serving");
@@ -72,7 +75,8 @@ class SupportBundleIT {
         Map<String, byte[]> secrets = secrets();
 
         assertThat(secrets).hasSizeGreaterThan(12);
-        secrets.forEach((name, secret) -> assertThat(bundle.filesWith(secret)).as(name).isEmpty());
+        secrets.forEach(
+                (name, secret) -> assertThat(bundle.filesWith(secret)).as(name).isEmpty());
     }
 
     @Test
@@ -85,7 +89,9 @@ class SupportBundleIT {
                     "raw", RawFiles.text(embedded),
                     "hex", HexFormat.ofDelimiter(":").withUpperCase().formatHex(embedded),
                     "base64", Base64.getMimeEncoder(16, new byte[] {'\n'}).encodeToString(embedded));
-            assertThat(new SupportBundle(bundle.manifest(), leaks).filesWith(secret)).as(name).hasSize(3);
+            assertThat(new SupportBundle(bundle.manifest(), leaks).filesWith(secret))
+                    .as(name)
+                    .hasSize(3);
         });
     }
 
@@ -95,11 +101,14 @@ class SupportBundleIT {
             secrets.put("text " + secrets.size(), text.getBytes(UTF_8));
         }
         for (String name : List.of("user.pin", "so.pin", "sign-in/idp.secret")) {
-            secrets.put(name, Files.readString(cluster.home().resolve(name)).strip().getBytes(UTF_8));
+            secrets.put(
+                    name, Files.readString(cluster.home().resolve(name)).strip().getBytes(UTF_8));
         }
         secrets.put("cluster key", Files.readAllBytes(cluster.home().resolve("cluster.key")));
         for (String name : List.of("n1/node", "n2/node", "n3/node", "operators/demo", "ca/ca")) {
-            byte[] scalar = ((ECPrivateKey) PemFiles.privateKey(cluster.home().resolve(name + ".key"), "EC")).getS().toByteArray();
+            byte[] scalar = ((ECPrivateKey) PemFiles.privateKey(cluster.home().resolve(name + ".key"), "EC"))
+                    .getS()
+                    .toByteArray();
             // The first byte may be a sign.
             secrets.put(name + ".key", Arrays.copyOfRange(scalar, 1, scalar.length));
         }
@@ -109,18 +118,23 @@ class SupportBundleIT {
     @Test
     void eachNodeRecordsTheCollection() {
         await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(new AuditLogs(cluster).find("diagnostics.collect")).hasSizeGreaterThanOrEqualTo(3));
+                .untilAsserted(() -> assertThat(new AuditLogs(cluster).find("diagnostics.collect"))
+                        .hasSizeGreaterThanOrEqualTo(3));
     }
 
     @Test
     void anAuditorGetsTheStatusButNoLog() {
         String auditor = cluster.home() + "/operators/auditor";
-        String options = "--endpoint " + ApiClient.url(cluster.home(), "n1") + " --certificate " + auditor + ".pem --private-key " + auditor + ".key";
+        String options = "--endpoint " + ApiClient.url(cluster.home(), "n1") + " --certificate " + auditor
+                + ".pem --private-key " + auditor + ".key";
 
         SupportBundle partial = SupportBundle.collect(admin, directory.resolve("auditor.zip"), options);
 
-        assertThat(partial.manifest().at("/endpoints/0/missing/0/reason").asText()).startsWith("Permission denied");
-        assertThat(partial.files().keySet()).anyMatch(name -> name.endsWith("/status.txt")).noneMatch(name -> name.endsWith("/log.txt"));
+        assertThat(partial.manifest().at("/endpoints/0/missing/0/reason").asText())
+                .startsWith("Permission denied");
+        assertThat(partial.files().keySet())
+                .anyMatch(name -> name.endsWith("/status.txt"))
+                .noneMatch(name -> name.endsWith("/log.txt"));
         assertThat(partial.manifest().at("/membersNotReached")).hasToString("[\"n2\",\"n3\"]");
     }
 }

@@ -24,6 +24,8 @@ class RecentLogAppenderTest {
 
     @Test
     void omitsTheMessagesOfOtherLibraries() {
-        assertThat(entry("org.eclipse.jetty.http.HttpParser")).contains("(message omitted)").doesNotContain("| two");
+        assertThat(entry("org.eclipse.jetty.http.HttpParser"))
+                .contains("(message omitted)")
+                .doesNotContain("| two");
     }
 }

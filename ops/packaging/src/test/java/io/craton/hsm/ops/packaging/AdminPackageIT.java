@@ -41,14 +41,20 @@ class AdminPackageIT {
             checkManualPages(machine);
 
             machine.run("CRATON_NO_STARTUP_CACHE=1", "dpkg", "--install", deb).succeeds();
-            assertThat(machine.file(CACHE)).as("the cache of the replaced version").doesNotExist();
-            assertThat(machine.run("craton-admin", "--version").succeeds().out()).startsWith("Craton HSM");
+            assertThat(machine.file(CACHE))
+                    .as("the cache of the replaced version")
+                    .doesNotExist();
+            assertThat(machine.run("craton-admin", "--version").succeeds().out())
+                    .startsWith("Craton HSM");
 
-            machine.shell("mkdir /var/cache/craton-hsm-admin; echo damaged >" + CACHE).succeeds();
-            assertThat(machine.run("craton-admin", "--version").succeeds().out()).startsWith("Craton HSM");
+            machine.shell("mkdir /var/cache/craton-hsm-admin; echo damaged >" + CACHE)
+                    .succeeds();
+            assertThat(machine.run("craton-admin", "--version").succeeds().out())
+                    .startsWith("Craton HSM");
 
             machine.run("dpkg", "--purge", "craton-hsm-admin").succeeds();
-            assertThat(machine.shell("find /etc /root /tmp /usr /var -name '*craton*admin*' ! -path '" + Packages.DIRECTORY + "/*'")
+            assertThat(machine.shell("find /etc /root /tmp /usr /var -name '*craton*admin*' ! -path '"
+                                    + Packages.DIRECTORY + "/*'")
                             .succeeds()
                             .out())
                     .isEmpty();
@@ -56,14 +62,17 @@ class AdminPackageIT {
     }
 
     private static void checkCacheIsUsed(RootFileSystem machine, String root) {
-        assertThat(machine.runAs("daemon", "root=" + root, "sh", "-c", REQUIRE_CACHE).succeeds().out())
+        assertThat(machine.runAs("daemon", "root=" + root, "sh", "-c", REQUIRE_CACHE)
+                        .succeeds()
+                        .out())
                 .contains("picocli.CommandLine source: shared objects file")
                 .contains("sun.security.ssl.SSLSocketImpl source: shared objects file");
     }
 
     /** Like the users of containers, this one is not in /etc/passwd. */
     private static void checkUserWithoutHome(RootFileSystem machine) {
-        Result result = machine.run("setpriv", "--reuid=4711", "--regid=4711", "--clear-groups", "craton-admin", "status");
+        Result result =
+                machine.run("setpriv", "--reuid=4711", "--regid=4711", "--clear-groups", "craton-admin", "status");
 
         assertThat(result.fails(2).err()).contains("--endpoint is missing", "/nonexistent/");
     }
@@ -76,8 +85,11 @@ class AdminPackageIT {
                 echo "${COMPREPLY[*]}"
                 """;
 
-        assertThat(machine.run("bash", "-c", script, "bash", "supp").succeeds().out()).isEqualTo("support-bundle\n");
-        assertThat(machine.run("bash", "-c", script, "bash", "token", "init", "--so").succeeds().out())
+        assertThat(machine.run("bash", "-c", script, "bash", "supp").succeeds().out())
+                .isEqualTo("support-bundle\n");
+        assertThat(machine.run("bash", "-c", script, "bash", "token", "init", "--so")
+                        .succeeds()
+                        .out())
                 .isEqualTo("--so-pin-file\n");
     }
 
@@ -88,7 +100,8 @@ class AdminPackageIT {
                 List.of("cluster key act", "activate"),
                 List.of("token init --so", "--so-pin-file"),
                 List.of("status -o ya", "yaml"))) {
-            Result typed = machine.run("timeout", "120", "zsh", "-f", "/root/complete", "craton-admin " + example.getFirst());
+            Result typed =
+                    machine.run("timeout", "120", "zsh", "-f", "/root/complete", "craton-admin " + example.getFirst());
             assertThat(typed.succeeds().out()).contains(example.getLast());
         }
     }
@@ -96,7 +109,8 @@ class AdminPackageIT {
     private static void checkManualPages(RootFileSystem machine) {
         assertThat(machine.run("man", "craton-admin").succeeds().out())
                 .contains("craton-admin-support-bundle(1)", "--endpoint", "CRATON_ADMIN_CONFIG", "Exit codes");
-        assertThat(machine.run("man", "craton-admin-token-init").succeeds().out()).contains("--so-pin-file");
+        assertThat(machine.run("man", "craton-admin-token-init").succeeds().out())
+                .contains("--so-pin-file");
         Result all = machine.shell("LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -l /usr/share/man/man1/craton-admin*");
         assertThat(all.succeeds().err()).isEmpty();
     }
@@ -110,10 +124,12 @@ class AdminPackageIT {
                             tar -C '/opt/any path' --strip-components=1 -xf %s
                             ln -s '/opt/any path/bin/craton-admin' /usr/local/bin/
                             '/opt/any path/bin/create-cache'
-                            """.formatted(tarball))
-                    .succeeds();
+                            """.formatted(tarball)).succeeds();
 
-            assertThat(machine.runAs("daemon", "craton-admin", "--help").succeeds().out()).contains("support-bundle");
+            assertThat(machine.runAs("daemon", "craton-admin", "--help")
+                            .succeeds()
+                            .out())
+                    .contains("support-bundle");
             checkCacheIsUsed(machine, "/opt/any path");
         }
     }
