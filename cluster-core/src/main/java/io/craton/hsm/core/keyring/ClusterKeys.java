@@ -71,7 +71,9 @@ public record ClusterKeys(Optional<Octets> kept, List<Added> added, int activate
         /** {@link #MAX_ADDED} keys were added. */
         RING_FULL,
         /** No key is being distributed. */
-        NOTHING_BEGUN
+        NOTHING_BEGUN,
+        /** The operator provides the keys, and has not provided a new one. */
+        NO_NEW_KEY
     }
 
     public ClusterKeys {
@@ -94,6 +96,9 @@ public record ClusterKeys(Optional<Octets> kept, List<Added> added, int activate
     public Decision begin(Octets id, Octets sealed) {
         if (coming().isPresent()) {
             return new Decision.Refused(Refusal.CHANGE_UNDER_WAY);
+        }
+        if (kept.equals(Optional.of(id)) || added.stream().anyMatch(key -> key.id().equals(id))) {
+            return new Decision.Refused(Refusal.NO_NEW_KEY);
         }
         return added.size() == MAX_ADDED
                 ? new Decision.Refused(Refusal.RING_FULL)

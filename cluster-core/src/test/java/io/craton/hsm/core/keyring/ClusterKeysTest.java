@@ -51,6 +51,13 @@ class ClusterKeysTest {
     }
 
     @Test
+    void doesNotAddAKeyTwice() {
+        for (ClusterKeys keys : List.of(ACTIVE, FINISHED)) {
+            assertThat(keys.begin(ONE, SEALED)).isEqualTo(new Decision.Refused(Refusal.NO_NEW_KEY));
+        }
+    }
+
+    @Test
     void aNodeSaysOnceThatItHasAKey() {
         assertThat(BEGUN.stored(ONE, "n1")).isEqualTo(new Decision.Accepted(new Stored(ONE, "n1")));
         assertThat(BEGUN.after(new Stored(ONE, "n1")).stored(ONE, "n1")).isEqualTo(new Decision.Nothing());

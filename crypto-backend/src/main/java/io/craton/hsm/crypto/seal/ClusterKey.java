@@ -24,8 +24,11 @@ public final class ClusterKey implements AutoCloseable {
     /** The length of a key. */
     public static final int BYTES = 32;
 
-    /** Null if the key was not loaded from a file. */
+    /** The file that this node writes; null if there is none. */
     private final @Nullable KeyRingFile file;
+
+    /** Null unless the operator provides the keys. */
+    private final @Nullable ProvidedKeys provided;
 
     private final Map<Purpose, Sealer> sealers = new EnumMap<>(Purpose.class);
 
@@ -33,6 +36,7 @@ public final class ClusterKey implements AutoCloseable {
     private volatile KeyRing ring;
 
     private volatile boolean marking;
+    private volatile boolean activeKnown = true;
 
     /**
      * Keys that were removed from the ring. They are wiped later, when no thread can still be using them. Guarded by
@@ -40,8 +44,9 @@ public final class ClusterKey implements AutoCloseable {
      */
     private List<RootKey> dropped = List.of();
 
-    private ClusterKey(@Nullable KeyRingFile file, KeyRing ring) {
+    private ClusterKey(@Nullable KeyRingFile file, @Nullable ProvidedKeys provided, KeyRing ring) {
         this.file = file;
+        this.provided = provided;
         this.ring = ring;
         for (Purpose purpose : Purpose.values()) {
             sealers.put(purpose, new RingSealer(purpose, () -> this.ring, () -> marking));
@@ -54,17 +59,65 @@ public final class ClusterKey implements AutoCloseable {
             Secrets.wipe(key);
             throw new ClusterKeyException("a cluster key has " + BYTES + " bytes, not " + key.length);
         }
-        return new ClusterKey(null, KeyRing.of(RootKey.of(key)));
+        return new ClusterKey(null, null, KeyRing.of(RootKey.of(key)));
     }
 
     /**
      * Reads the key file, which holds either a single key or a key ring written by a node.
      *
-     * @throws ClusterKeyException if the file is unreadable, has neither format, or is accessible to group or others
+     * @throws ClusterKeyException if the file is unreadable, has neither format, or is accessible to other users
      */
     public static ClusterKey load(Path keyFile) {
         KeyRingFile file = new KeyRingFile(keyFile);
-        return new ClusterKey(file, file.read());
+        return new ClusterKey(file, null, file.read().ring());
+    }
+
+    /**
+     * Reads the key file of a node. If the node cannot replace the file, or the operator has appended a next key to it,
+     * the keys are {@linkplain #isProvided provided}.
+     *
+     * @param dataDirectory where the node records which of the provided keys is active
+     * @throws ClusterKeyException as {@link #load(Path)} does, or if the file lacks the active key
+     */
+    public static ClusterKey load(Path keyFile, Path dataDirectory) {
+        KeyRingFile file = new KeyRingFile(keyFile);
+        return load(file, dataDirectory, file.isReplaceable());
+    }
+
+    static ClusterKey load(KeyRingFile file, Path dataDirectory, boolean isReplaceable) {
+        KeyRingFile.Contents contents = file.read();
+        ProvidedKeys provided = new ProvidedKeys(file, dataDirectory);
+        if (isReplaceable && !contents.hasNextKey()) {
+            provided.forget();
+            return new ClusterKey(file, null, contents.ring());
+        }
+        ProvidedKeys.Loaded loaded = provided.load(contents);
+        ClusterKey key = new ClusterKey(null, provided, loaded.ring());
+        key.activeKnown = loaded.isActiveKnown();
+        return key;
+    }
+
+    /** Whether the operator provides every key in the key file. The node then never writes a key to disk. */
+    public boolean isProvided() {
+        return provided != null;
+    }
+
+    /** The key that the operator has appended to the key file, sealed for distribution; empty if none is new. */
+    public synchronized Optional<SealedKey> sealNextKey() {
+        return provided == null ? Optional.empty() : provided.sealNextKey(ring, this);
+    }
+
+    /**
+     * False if the key file has a next key and this node has no record of which key is active, for example because it
+     * lost its disk. Other nodes may be unable to open what it seals until {@link #activate} has been called.
+     */
+    public boolean isActiveKeyKnown() {
+        return activeKnown;
+    }
+
+    /** Whether these are the contents of a key file to which a next key was appended. */
+    public static boolean hasNextKey(byte[] keyFile) {
+        return KeyRingFile.hasNextKey(keyFile);
     }
 
     /** Whether a key file may have this length. */
@@ -104,11 +157,14 @@ public final class ClusterKey implements AutoCloseable {
      * Adds a key to the ring and syncs the file to disk. Does nothing if the ring already has the key.
      *
      * @return false if no key in the ring can open it
-     * @throws IOException if the file cannot be written; the ring is then unchanged
+     * @throws IOException if the file cannot be written, or is provided and lacks the key; the ring is then unchanged
      */
     public synchronized boolean add(SealedKey key) throws IOException {
         if (ring.find(key.id()).isPresent()) {
             return true;
+        }
+        if (provided != null) {
+            provided.require(key.id());
         }
         Optional<byte[]> opened = sealer(Purpose.RING).open(key.sealed(), context(key.id()));
         if (opened.isEmpty()) {
@@ -131,8 +187,9 @@ public final class ClusterKey implements AutoCloseable {
      */
     public synchronized boolean activate(KeyId id) throws IOException {
         Optional<RootKey> key = ring.find(id);
-        if (key.isPresent() && ring.active() != key.get()) {
+        if (key.isPresent() && (ring.active() != key.get() || !activeKnown)) {
             change(all -> all.activating(key.get()));
+            activeKnown = true;
         }
         return key.isPresent();
     }
@@ -153,7 +210,7 @@ public final class ClusterKey implements AutoCloseable {
         if (ids.containsAll(ids())) {
             return false;
         }
-        change(all -> all.keeping(ids));
+        change(all -> (provided == null ? all : all.withoutUnused(ids)).keeping(ids));
         dropped = before.keys().stream().filter(key -> !ids.contains(key.id())).toList();
         return true;
     }
@@ -162,11 +219,15 @@ public final class ClusterKey implements AutoCloseable {
     private void change(UnaryOperator<KeyRing> next) throws IOException {
         KeyRingFile target = file;
         if (target == null) {
-            ring = next.apply(ring);
+            KeyRing changed = next.apply(ring);
+            if (provided != null) {
+                provided.save(changed);
+            }
+            ring = changed;
             return;
         }
         ring = target.locked(() -> {
-            KeyRing changed = next.apply(ring.withAll(target.read()));
+            KeyRing changed = next.apply(ring.withAll(target.read().ring()));
             target.write(changed);
             return changed;
         });
@@ -213,8 +274,7 @@ public final class ClusterKey implements AutoCloseable {
     @Override
     public synchronized void close() {
         dropped.forEach(RootKey::close);
-        ring.keys().forEach(RootKey::close);
-        ring.retiredMacKeys().forEach(former -> former.key().destroy());
+        ring.close();
     }
 
     @Override

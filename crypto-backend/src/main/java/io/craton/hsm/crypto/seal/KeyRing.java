@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param active the key that is used for sealing; one of {@code keys}
  * @param retiredMacKeys the MAC keys of removed keys, oldest first
  */
-record KeyRing(List<RootKey> keys, RootKey active, List<RetiredMacKey> retiredMacKeys) {
+record KeyRing(List<RootKey> keys, RootKey active, List<RetiredMacKey> retiredMacKeys) implements AutoCloseable {
     /** A rotation needs two keys. More than this limit means that rotations were started on top of each other. */
     static final int MAX_KEYS = 4;
 
@@ -62,8 +62,12 @@ record KeyRing(List<RootKey> keys, RootKey active, List<RetiredMacKey> retiredMa
         return all;
     }
 
-    private KeyRing with(RetiredMacKey added) {
-        if (retiredMacKeys.stream().anyMatch(known -> known.of().equals(added.of()))) {
+    boolean hasRetired(KeyId id) {
+        return retiredMacKeys.stream().anyMatch(known -> known.of().equals(id));
+    }
+
+    KeyRing with(RetiredMacKey added) {
+        if (hasRetired(added.of())) {
             added.key().destroy();
             return this;
         }
@@ -84,6 +88,21 @@ record KeyRing(List<RootKey> keys, RootKey active, List<RetiredMacKey> retiredMa
             left = ids.contains(key.id()) ? left : left.with(key.retiredMacKey());
         }
         return left;
+    }
+
+    /** Returns a ring without the keys after the active one, except {@code ids}. They have never been active here. */
+    KeyRing withoutUnused(Collection<KeyId> ids) {
+        List<RootKey> left = keys.stream()
+                .filter(key -> keys.indexOf(key) <= keys.indexOf(active) || ids.contains(key.id()))
+                .toList();
+        return new KeyRing(left, active, retiredMacKeys);
+    }
+
+    /** Wipes the keys and all derived keys. */
+    @Override
+    public void close() {
+        keys.forEach(RootKey::close);
+        retiredMacKeys.forEach(former -> former.key().destroy());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.craton.hsm.crypto.seal;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +22,7 @@ import java.util.stream.IntStream;
  * The key ring file of a node. It holds either a single 32-byte key, or magic (8) | number of keys (1) | index of the
  * active key (1) | 32-byte keys, oldest first. After a key has been removed, the file has a different magic, and the
  * keys are followed by the ID (8) and derived MAC key (32) of each removed key, for verifying its proofs. The file is
- * replaced atomically.
+ * replaced atomically. An operator may append the 32 bytes of the next key to either form ({@link ProvidedKeys}).
  */
 final class KeyRingFile {
     private static final byte[] MAGIC = "CRATKEY1".getBytes(StandardCharsets.US_ASCII);
@@ -32,16 +31,35 @@ final class KeyRingFile {
     private static final int MAX_BYTES =
             HEADER_BYTES + KeyRing.MAX_KEYS * ClusterKey.BYTES + KeyRing.MAX_RETIRED_MAC_KEYS * RetiredMacKey.BYTES;
 
+    /** @param hasNextKey whether the last key of the ring was appended by the operator */
+    record Contents(KeyRing ring, boolean hasNextKey) {}
+
     private final Path file;
 
     KeyRingFile(Path file) {
         this.file = file;
     }
 
+    Path path() {
+        return file;
+    }
+
+    /** False in a read-only directory, and for a file that is mounted or linked from another file system. */
+    boolean isReplaceable() {
+        Path directory = file.toAbsolutePath().resolveSibling(".");
+        try {
+            return Files.isWritable(directory)
+                    && Files.getAttribute(file, "unix:dev").equals(Files.getAttribute(directory, "unix:dev"))
+                    && (Files.isWritable(file) || Files.isWritable(file.toRealPath().resolveSibling(".")));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /**
      * @throws ClusterKeyException if the file is unreadable, has neither format, or is accessible to other users
      */
-    KeyRing read() {
+    Contents read() {
         try {
             Optional<String> exposure = SecretFile.exposure(file);
             if (exposure.isPresent()) {
@@ -49,7 +67,7 @@ final class KeyRingFile {
             }
             try (InputStream in = Files.newInputStream(file)) {
                 // Read one byte past the limit to detect an oversized file without reading all of it.
-                return parsed(in.readNBytes(MAX_BYTES + 1));
+                return parsed(in.readNBytes(MAX_BYTES + ClusterKey.BYTES + 1));
             }
         } catch (NoSuchFileException e) {
             throw new ClusterKeyException("there is no cluster key file " + file, e);
@@ -58,29 +76,50 @@ final class KeyRingFile {
         }
     }
 
-    private KeyRing parsed(byte[] content) throws IOException {
+    private Contents parsed(byte[] content) throws IOException {
+        byte[] present = Arrays.copyOf(content, Math.max(0, content.length - ClusterKey.BYTES));
         try {
-            if (content.length == ClusterKey.BYTES) {
-                return KeyRing.of(RootKey.of(content.clone()));
+            if (isKeyOrRing(content)) {
+                return new Contents(ring(content), false);
             }
-            if (!isRing(content)) {
+            if (!hasNextKey(content)) {
                 throw new ClusterKeyException("cluster key file " + file + " does not have exactly " + ClusterKey.BYTES
                         + " bytes (" + Files.size(file) + ") and is not a key ring written by a node");
             }
-            List<RootKey> keys = new ArrayList<>();
-            int at = HEADER_BYTES;
-            for (; keys.size() < content[MAGIC.length]; at += ClusterKey.BYTES) {
-                keys.add(RootKey.of(Arrays.copyOfRange(content, at, at + ClusterKey.BYTES)));
-            }
-            List<RetiredMacKey> retired = new ArrayList<>();
-            for (; at < content.length; at += RetiredMacKey.BYTES) {
-                KeyId id = new KeyId(Octets.copyOf(content, at, KeyId.BYTES));
-                retired.add(
-                        RetiredMacKey.of(id, Arrays.copyOfRange(content, at + KeyId.BYTES, at + RetiredMacKey.BYTES)));
-            }
-            return new KeyRing(keys, keys.get(content[MAGIC.length + 1]), retired);
+            KeyRing ring = ring(present);
+            KeyRing withNext = ring.with(RootKey.of(Arrays.copyOfRange(content, present.length, content.length)));
+            return new Contents(withNext, withNext.keys().size() > ring.keys().size());
         } finally {
+            Secrets.wipe(present);
             Secrets.wipe(content);
+        }
+    }
+
+    private static KeyRing ring(byte[] content) {
+        if (content.length == ClusterKey.BYTES) {
+            return KeyRing.of(RootKey.of(content.clone()));
+        }
+        List<RootKey> keys = new ArrayList<>();
+        int at = HEADER_BYTES;
+        for (; keys.size() < content[MAGIC.length]; at += ClusterKey.BYTES) {
+            keys.add(RootKey.of(Arrays.copyOfRange(content, at, at + ClusterKey.BYTES)));
+        }
+        return new KeyRing(keys, keys.get(content[MAGIC.length + 1]), RetiredMacKey.readAll(content, at));
+    }
+
+    private static boolean isKeyOrRing(byte[] content) {
+        return content.length == ClusterKey.BYTES || isRing(content);
+    }
+
+    /** Text is not a next key. Otherwise one key in hexadecimal would pass for two keys of half the strength. */
+    static boolean hasNextKey(byte[] content) {
+        byte[] present = Arrays.copyOf(content, Math.max(0, content.length - ClusterKey.BYTES));
+        try {
+            return (present.length == ClusterKey.BYTES || (isRing(present) && present[MAGIC.length] < KeyRing.MAX_KEYS))
+                    && !IntStream.range(present.length, content.length)
+                            .allMatch(at -> content[at] == '\n' || (content[at] >= ' ' && content[at] <= '~'));
+        } finally {
+            Secrets.wipe(present);
         }
     }
 
@@ -136,11 +175,7 @@ final class KeyRingFile {
         for (RootKey key : ring.keys()) {
             key.bytes().withBytes(target::put);
         }
-        for (RetiredMacKey retiredMacKey : ring.retiredMacKeys()) {
-            byte[] key = retiredMacKey.key().getEncoded();
-            target.put(retiredMacKey.of().value().toByteArray()).put(key);
-            Secrets.wipe(key);
-        }
+        ring.retiredMacKeys().forEach(retired -> retired.writeTo(target));
     }
 
     /** An action that runs under the file lock. Nodes on the same machine may share the file. */

@@ -1,8 +1,14 @@
 package io.craton.hsm.crypto.seal;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.memory.SecretBackedKey;
 import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.crypto.memory.Secrets;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * The derived MAC key that remains of a removed ring key. It verifies the proofs that were issued to applications under
@@ -15,6 +21,22 @@ record RetiredMacKey(KeyId of, SecretBackedKey key) {
     static RetiredMacKey of(KeyId id, byte[] key) {
         Secret secret = SecretMemory.ofProcess().take(key);
         return new RetiredMacKey(id, new SecretBackedKey("HmacSHA256", secret));
+    }
+
+    /** Reads the keys that {@link #writeTo} wrote, from {@code offset} to the end. */
+    static List<RetiredMacKey> readAll(byte[] content, int offset) {
+        List<RetiredMacKey> all = new ArrayList<>();
+        for (int at = offset; at < content.length; at += BYTES) {
+            KeyId id = new KeyId(Octets.copyOf(content, at, KeyId.BYTES));
+            all.add(of(id, Arrays.copyOfRange(content, at + KeyId.BYTES, at + BYTES)));
+        }
+        return all;
+    }
+
+    void writeTo(ByteBuffer target) {
+        byte[] bytes = key.getEncoded();
+        target.put(of.value().toByteArray()).put(bytes);
+        Secrets.wipe(bytes);
     }
 
     byte[] authenticate(byte[] message) {

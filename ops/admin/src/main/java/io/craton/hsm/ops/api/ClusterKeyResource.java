@@ -8,6 +8,7 @@ import io.craton.hsm.core.keyring.ClusterKeys;
 import io.craton.hsm.core.keyring.ClusterKeys.Added;
 import io.craton.hsm.core.keyring.ClusterKeys.Decision;
 import io.craton.hsm.core.keyring.ClusterKeys.Refusal;
+import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval.Remainder;
 import io.craton.hsm.ops.keyring.KeyReplacement;
@@ -82,6 +83,8 @@ final class ClusterKeyResource {
         }
         try {
             return call.ask(node.keys().get());
+        } catch (ClusterKeyException e) {
+            return RouteResult.refused(ProblemKind.CONFLICT, "The request failed: " + e.getMessage() + ".");
         } catch (UnavailableException e) {
             return RouteResult.refused(
                     ProblemKind.UNAVAILABLE,
@@ -118,6 +121,9 @@ final class ClusterKeyResource {
         return switch (reason) {
             case CHANGE_UNDER_WAY -> "A new key is already being distributed. Activate it first.";
             case RING_FULL -> "The key ring is full (" + (ClusterKeys.MAX_ADDED + 1) + " keys).";
+            case NO_NEW_KEY ->
+                "This node's key file is read-only and has no new key. Finish any earlier replacement, append 32 random"
+                        + " bytes to the active key in the credential or Secret of every node, and try again.";
             case NOTHING_BEGUN -> "There is no new key. Run 'craton-admin cluster key begin' first.";
         };
     }

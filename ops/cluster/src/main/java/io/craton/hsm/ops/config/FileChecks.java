@@ -91,12 +91,21 @@ public final class FileChecks {
     private static Optional<String> sizeOf(Path file) {
         try {
             long bytes = Files.size(file);
-            return ClusterKey.isFileLength(bytes)
+            return ClusterKey.isFileLength(bytes) || (ClusterKey.isFileLength(bytes - ClusterKey.BYTES) && hasNextKey(file))
                     ? Optional.empty()
                     : Optional.of("expected exactly " + ClusterKey.BYTES + " random bytes, found " + bytes
                             + " bytes in " + file);
         } catch (IOException e) {
             return Optional.of("cannot read " + file + ": " + e.getMessage());
+        }
+    }
+
+    private static boolean hasNextKey(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        try {
+            return ClusterKey.hasNextKey(content);
+        } finally {
+            Arrays.fill(content, (byte) 0);
         }
     }
 

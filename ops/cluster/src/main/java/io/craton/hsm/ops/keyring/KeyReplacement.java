@@ -145,6 +145,9 @@ public final class KeyReplacement implements AutoCloseable {
 
     /** Adds missing keys to the ring, oldest first, because each key is sealed with its predecessor. */
     private void follow(ClusterKeys agreed) throws UnavailableException, IOException {
+        if (!ring.isActiveKeyKnown()) {
+            learnActiveKey(agreed);
+        }
         if (agreed.kept().isPresent()) {
             keepOnly(agreed);
         }
@@ -164,6 +167,28 @@ public final class KeyReplacement implements AutoCloseable {
         if (agreed.active().isPresent()) {
             use(agreed.active().get());
         }
+        requireFormerKey(agreed);
+    }
+
+    private void learnActiveKey(ClusterKeys agreed) throws IOException {
+        KeyId active = agreed.active().map(Added::id).or(agreed::kept).map(KeyId::new).orElseGet(ring::active);
+        if (!ring.activate(active)) {
+            throw new IOException("the cluster key file lacks the active key " + active);
+        }
+        activeSinceNanos = System.nanoTime();
+    }
+
+    /** An operator who provides the keys can remove the former one too early. */
+    private void requireFormerKey(ClusterKeys agreed) throws IOException {
+        if (ring.isProvided() && !agreed.added().isEmpty() && ring.ids().size() <= agreed.added().size()) {
+            throw new IOException("the cluster key file lacks the old key, which is needed until the replacement is"
+                    + " finished; put it back in front of the new key, and restart the node");
+        }
+    }
+
+    /** Whether this node knows which key is active. It must not serve applications before. */
+    public boolean isActiveKeyKnown() {
+        return ring.isActiveKeyKnown();
     }
 
     private void use(Added key) throws UnavailableException, IOException {
@@ -237,15 +262,25 @@ public final class KeyReplacement implements AutoCloseable {
         return removal.everywhere();
     }
 
-    /** Generates a new key and distributes it to all nodes, sealed with the active key. Blocks for several seconds. */
+    /**
+     * Distributes a new key to all nodes, sealed with the active key. The key is generated unless the operator provides
+     * the keys. Blocks for several seconds.
+     */
     public Decision begin() throws UnavailableException {
+        Optional<SealedKey> next = ring.isProvided() ? ring.sealNextKey() : Optional.of(generateKey());
+        if (next.isEmpty()) {
+            return new Decision.Refused(ClusterKeys.Refusal.NO_NEW_KEY);
+        }
+        Decision decision = change(keys -> keys.begin(next.get().id().value(), next.get().sealed()));
+        poller.execute(this::poll);
+        return decision;
+    }
+
+    private SealedKey generateKey() {
         byte[] key = new byte[ClusterKey.BYTES];
         try {
             crypto.random(key);
-            SealedKey sealed = ring.seal(key);
-            Decision decision = change(keys -> keys.begin(sealed.id().value(), sealed.sealed()));
-            poller.execute(this::poll);
-            return decision;
+            return ring.seal(key);
         } finally {
             Arrays.fill(key, (byte) 0);
         }

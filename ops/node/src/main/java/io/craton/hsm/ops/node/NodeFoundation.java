@@ -37,7 +37,7 @@ record NodeFoundation(
         KnownLevel level = KnownLevel.open(configuration.node().dataDirectory());
         NodeCertificates certificates = NodeCertificates.open(configuration);
         ClusterKey clusterKey =
-                started.add(ClusterKey.load(configuration.cluster().keyFile()));
+                started.add(ClusterKey.load(configuration.cluster().keyFile(), configuration.node().dataDirectory()));
         ClusterKeyCheck.check(
                 clusterKey,
                 configuration.cluster().keyFile(),

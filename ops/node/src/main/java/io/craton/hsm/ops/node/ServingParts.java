@@ -349,7 +349,7 @@ final class ServingParts implements AutoCloseable {
         if (crypto.isInApprovedMode() && upgrade.level().equals(ClusterLevel.NONE)) {
             return;
         }
-        if (gateway == null && !closed && crypto.serveApplications(true)) {
+        if (gateway == null && !closed && keys.isActiveKeyKnown() && crypto.serveApplications(true)) {
             try {
                 gateway = GatewayServer.start(
                         gatewaySettings, service, new KnownGateways(admin::lastKnown, System::nanoTime));
