@@ -22,7 +22,7 @@ final class NodeTransport implements RpcType {
     private static final String NODE = "craton.node";
 
     /** The parts of the node that the transport uses. */
-    record Node(Followers followers, Recoveries recoveries, LeaderHeartbeats leaders, ElectionTimeouts timeouts) {}
+    record Node(Followers followers, Recoveries recoveries, LeaderHeartbeats leaders, ElectionTimeouts timeouts, Runnable removed) {}
 
     static void set(Parameters parameters, Node node) {
         parameters.put(NODE, node, Node.class);
@@ -51,7 +51,7 @@ final class NodeTransport implements RpcType {
         public GrpcServices newRaftServerRpc(RaftServer server) {
             GrpcServicesImpl made = (GrpcServicesImpl) super.newRaftServerRpc(server);
             services = made;
-            return new VotingRpc(made, node.recoveries());
+            return new VotingRpc(made, node.recoveries(), node.removed());
         }
 
         @Override

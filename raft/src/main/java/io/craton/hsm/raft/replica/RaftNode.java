@@ -125,6 +125,11 @@ public final class RaftNode implements AutoCloseable {
         return settings.self();
     }
 
+    /** Whether a leader has answered a vote request of this node with the news that it is no longer a member. */
+    public boolean wasRemoved() {
+        return server.wasRemoved();
+    }
+
     RaftSettings settings() {
         return settings;
     }

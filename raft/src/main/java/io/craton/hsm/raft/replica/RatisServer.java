@@ -66,6 +66,7 @@ final class RatisServer implements AutoCloseable {
     private final SortedMap<GroupId, GroupReplica> replicas = new ConcurrentSkipListMap<>();
     private final LearnerTimers timers;
     private final RaftServer server;
+    private volatile boolean removed;
 
     private RatisServer(RaftSettings settings, DataDirectory directory, Duration settling) throws IOException {
         this.settings = settings;
@@ -140,6 +141,10 @@ final class RatisServer implements AutoCloseable {
             starting.abandon();
             throw refused(settings, e);
         }
+    }
+
+    boolean wasRemoved() {
+        return removed;
     }
 
     /** Replicas of all groups, by group. */
@@ -266,7 +271,7 @@ final class RatisServer implements AutoCloseable {
                 : RatisConfiguration.parameters(
                         tls,
                         new NodeTransport.Node(
-                                followers, recoveries, timeouts.leaders(), ElectionTimeouts.of(settings)),
+                                followers, recoveries, timeouts.leaders(), ElectionTimeouts.of(settings), () -> removed = true),
                         new PeerCertificates(this::knownPeers));
     }
 

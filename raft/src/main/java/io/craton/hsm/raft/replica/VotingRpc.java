@@ -19,15 +19,23 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.util.ProtoUtils;
 
-/** Delegates outgoing calls to Ratis, but blocks the vote requests of recovering replicas. */
-record VotingRpc(GrpcServices services, Recoveries recoveries) implements GrpcServices {
+/**
+ * Delegates outgoing calls to Ratis, but blocks the vote requests of recovering replicas.
+ *
+ * @param removed called when a leader answers that this node is no longer a member
+ */
+record VotingRpc(GrpcServices services, Recoveries recoveries, Runnable removed) implements GrpcServices {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         if (recoveries.recovering(
                 ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()))) {
             throw new IOException("the replica is still recovering and cannot start an election");
         }
-        return services.requestVote(request);
+        RequestVoteReplyProto reply = services.requestVote(request);
+        if (reply.getShouldShutdown()) {
+            removed.run();
+        }
+        return reply;
     }
 
     @Override

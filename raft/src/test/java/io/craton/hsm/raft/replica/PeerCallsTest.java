@@ -118,6 +118,9 @@ class PeerCallsTest {
                             .getSuccess())
                     .isFalse();
             assertThat(node.status(G1).term()).isLessThan(farAhead);
+
+            await().atMost(TestCluster.PATIENCE).until(cluster.start(REMOVED)::wasRemoved);
+            assertThat(node.wasRemoved()).isFalse();
         }
     }
 

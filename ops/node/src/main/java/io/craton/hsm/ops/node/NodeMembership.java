@@ -24,6 +24,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,9 @@ final class NodeMembership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+    /** A new connection to another node gets its timeouts within this time. */
+    private static final Duration SOCKET_INTERVAL = Duration.ofSeconds(5);
+
     private final RaftNode raft;
     private final GroupReports groups;
     private final MetaRoster roster;
@@ -57,6 +61,9 @@ final class NodeMembership implements AutoCloseable {
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-members").factory());
     private volatile boolean leaving;
+
+    /** Used only by the worker. */
+    private boolean timeoutsFailed;
 
     /**
      * @param configured the nodes in the configuration file
@@ -89,6 +96,20 @@ final class NodeMembership implements AutoCloseable {
     void begin(Host host) {
         var _ = worker.scheduleWithFixedDelay(
                 () -> poll(host), POLL_INTERVAL.toMillis(), POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = worker.scheduleWithFixedDelay(this::setPeerTimeouts, 0, SOCKET_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void setPeerTimeouts() {
+        try {
+            PeerTimeouts.apply(raft.members(GroupId.META).stream()
+                    .flatMap(member -> Stream.of(member.peer().raftPort(), member.peer().actorPort()))
+                    .collect(Collectors.toUnmodifiableSet()));
+        } catch (IOException | RuntimeException e) {
+            if (!timeoutsFailed) {
+                timeoutsFailed = true;
+                LOG.warn("connections to a node that has moved may take minutes to fail: {}", e.toString());
+            }
+        }
     }
 
     Roster roster() {
@@ -125,7 +146,7 @@ final class NodeMembership implements AutoCloseable {
                         System.nanoTime());
             }
             reconcileGroups();
-            if (!leaving && reconciler.isBeingRemoved()) {
+            if (!leaving && (reconciler.isBeingRemoved() || raft.wasRemoved())) {
                 leaving = true;
                 LOG.warn("node {} is being removed from the cluster; handing over its work", raft.name());
             }
@@ -167,7 +188,7 @@ final class NodeMembership implements AutoCloseable {
 
     /** Whether this node is being removed. */
     boolean isLeaving() {
-        return leaving;
+        return leaving || raft.wasRemoved();
     }
 
     @Override

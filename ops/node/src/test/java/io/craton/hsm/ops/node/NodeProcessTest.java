@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
+import io.craton.hsm.ops.members.RemovalMarker;
 import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.status.StatusClient;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -115,6 +117,21 @@ class NodeProcessTest {
                         .run())
                 .isInstanceOf(NodeStartException.class)
                 .hasMessage("port 7001 is in use");
+    }
+
+    @Test
+    void tellsARemovalFromOtherFailures() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
+        parts.failure().toCompletableFuture().complete("the end");
+        assertThatThrownBy(() -> new NodeProcess(configuration, c -> parts).run())
+                .isInstanceOfSatisfying(NodeStartException.class, e -> assertThat(e.isRemoval()).isFalse());
+
+        new RemovalMarker(data).create();
+
+        for (NodeAssembly assembly : List.<NodeAssembly>of(c -> parts, ClusteredNode::start)) {
+            assertThatThrownBy(() -> new NodeProcess(configuration, assembly).run())
+                    .isInstanceOfSatisfying(NodeStartException.class, e -> assertThat(e.isRemoval()).isTrue());
+        }
     }
 
     @Test
