@@ -19,12 +19,15 @@ import io.craton.hsm.gateway.wire.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -280,6 +283,39 @@ class GatewayTlsTest {
         try (RunningGateway gateway = gateway(other);
                 GatewayClient client = GatewayClient.connect(gateway.socket)) {
             assertThat(client.greet(Identity.NONE).header().code()).isEqualTo(Ckr.ACTION_PROHIBITED);
+        }
+    }
+
+    @Test
+    void opensTheSocketToAllUsersOnlyIfTheListNamesLocalOnes() throws IOException, GatewayStartException {
+        try (RunningGateway remoteOnly = gateway(MAIL);
+                RunningGateway local = gateway(WEB)) {
+            assertThat(Files.getPosixFilePermissions(remoteOnly.socket))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-rw----"));
+            assertThat(Files.getPosixFilePermissions(local.socket))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-rw-rw-"));
+        }
+    }
+
+    @Test
+    void limitsTheConnectionsOfUnlistedUsersSeparately() throws IOException, GatewayStartException {
+        Application other = new Application("web", Set.of("nobody-of-this-name"), Set.of(), SlotSet.ALL);
+        List<GatewayClient> silent = new ArrayList<>();
+        try (RunningGateway gateway = gateway(other)) {
+            for (int i = 0; i <= GatewayServer.MAX_UNLISTED_CONNECTIONS; i++) {
+                silent.add(GatewayClient.connect(gateway.socket));
+            }
+
+            assertThat(silent.getLast().greet(Identity.NONE).header().code()).isEqualTo(Ckr.TOKEN_RESOURCE_EXCEEDED);
+            assertThat(silent.get(silent.size() - 2)
+                            .greet(Identity.NONE)
+                            .header()
+                            .code())
+                    .isEqualTo(Ckr.ACTION_PROHIBITED);
+        } finally {
+            for (GatewayClient client : silent) {
+                client.close();
+            }
         }
     }
 

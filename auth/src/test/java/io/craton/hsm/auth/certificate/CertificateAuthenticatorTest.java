@@ -57,6 +57,19 @@ final class CertificateAuthenticatorTest {
     }
 
     @Test
+    void needsNoListsIfRevocationChecksAreTurnedOffButStillAPathToTheAuthority() throws Exception {
+        CertificateAuthenticator authenticator = new CertificateAuthenticator(
+                new CertificateSettings("cards", Set.of(root.certificate()), List.of(), false), Clock.systemUTC());
+
+        assertThat(authenticator.identify(new ClientCertificate(List.of(root.issue(ALICE, "client")))))
+                .isInstanceOf(Identification.Identified.class);
+        assertRefused(
+                authenticator.identify(new ClientCertificate(List.of(below.issue(ALICE, "client")))),
+                Reason.CERTIFICATE_REFUSED,
+                "path");
+    }
+
+    @Test
     void walksTheChainThroughAnIntermediateAuthorityWithOrWithoutTheAnchorInIt() throws Exception {
         X509Certificate alice = below.issue(ALICE, "client");
         List<Path> lists = List.of(root.revocationList(), below.revocationList());

@@ -97,7 +97,8 @@ public record ClusterKeys(Optional<Octets> kept, List<Added> added, int activate
         if (coming().isPresent()) {
             return new Decision.Refused(Refusal.CHANGE_UNDER_WAY);
         }
-        if (kept.equals(Optional.of(id)) || added.stream().anyMatch(key -> key.id().equals(id))) {
+        if (kept.equals(Optional.of(id))
+                || added.stream().anyMatch(key -> key.id().equals(id))) {
             return new Decision.Refused(Refusal.NO_NEW_KEY);
         }
         return added.size() == MAX_ADDED

@@ -50,7 +50,8 @@ final class KeyRingFile {
         try {
             return Files.isWritable(directory)
                     && Files.getAttribute(file, "unix:dev").equals(Files.getAttribute(directory, "unix:dev"))
-                    && (Files.isWritable(file) || Files.isWritable(file.toRealPath().resolveSibling(".")));
+                    && (Files.isWritable(file)
+                            || Files.isWritable(file.toRealPath().resolveSibling(".")));
         } catch (IOException e) {
             return false;
         }

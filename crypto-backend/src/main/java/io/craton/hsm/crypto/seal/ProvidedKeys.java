@@ -92,7 +92,8 @@ final class ProvidedKeys {
     }
 
     private ClusterKeyException damaged() {
-        return new ClusterKeyException(state + " is damaged; delete it, and the node asks the cluster for the active key");
+        return new ClusterKeyException(
+                state + " is damaged; delete it, and the node asks the cluster for the active key");
     }
 
     /** Writes the state file and syncs it to disk. */
@@ -101,7 +102,10 @@ final class ProvidedKeys {
         try {
             ByteBuffer retired = ByteBuffer.wrap(plain);
             ring.retiredMacKeys().forEach(key -> key.writeTo(retired));
-            byte[] sealed = ring.active().sealer(Purpose.RING).sealMarked(plain, CONTEXT).toByteArray();
+            byte[] sealed = ring.active()
+                    .sealer(Purpose.RING)
+                    .sealMarked(plain, CONTEXT)
+                    .toByteArray();
             AtomicFile.replace(
                     state,
                     ByteBuffer.allocate(KeyId.BYTES + sealed.length)
@@ -137,7 +141,8 @@ final class ProvidedKeys {
         KeyRingFile.Contents contents = keys.read();
         try (KeyRing provided = contents.ring()) {
             RootKey next = provided.keys().getLast();
-            boolean isNew = contents.hasNextKey() && !next.id().equals(ring.active().id()) && !ring.hasRetired(next.id());
+            boolean isNew =
+                    contents.hasNextKey() && !next.id().equals(ring.active().id()) && !ring.hasRetired(next.id());
             return isNew ? Optional.of(next.bytes().withBytes(sealer::seal)) : Optional.empty();
         }
     }

@@ -69,7 +69,8 @@ class ProvidedKeysTest {
             assertThat(credentials.toFile().list()).containsExactly("cluster.key");
             assertThat(data.toFile().list()).containsExactly("cluster-key.state");
             assertThat(HexFormat.of().formatHex(Files.readAllBytes(data.resolve("cluster-key.state"))))
-                    .doesNotContain(HexFormat.of().formatHex(OLD), HexFormat.of().formatHex(NEW));
+                    .doesNotContain(
+                            HexFormat.of().formatHex(OLD), HexFormat.of().formatHex(NEW));
         }
     }
 

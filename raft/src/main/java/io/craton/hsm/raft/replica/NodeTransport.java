@@ -22,7 +22,12 @@ final class NodeTransport implements RpcType {
     private static final String NODE = "craton.node";
 
     /** The parts of the node that the transport uses. */
-    record Node(Followers followers, Recoveries recoveries, LeaderHeartbeats leaders, ElectionTimeouts timeouts, Runnable removed) {}
+    record Node(
+            Followers followers,
+            Recoveries recoveries,
+            LeaderHeartbeats leaders,
+            ElectionTimeouts timeouts,
+            Runnable removed) {}
 
     static void set(Parameters parameters, Node node) {
         parameters.put(NODE, node, Node.class);

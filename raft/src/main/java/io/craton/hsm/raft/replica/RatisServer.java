@@ -271,7 +271,11 @@ final class RatisServer implements AutoCloseable {
                 : RatisConfiguration.parameters(
                         tls,
                         new NodeTransport.Node(
-                                followers, recoveries, timeouts.leaders(), ElectionTimeouts.of(settings), () -> removed = true),
+                                followers,
+                                recoveries,
+                                timeouts.leaders(),
+                                ElectionTimeouts.of(settings),
+                                () -> removed = true),
                         new PeerCertificates(this::knownPeers));
     }
 

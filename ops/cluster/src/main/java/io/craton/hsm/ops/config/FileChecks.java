@@ -91,7 +91,8 @@ public final class FileChecks {
     private static Optional<String> sizeOf(Path file) {
         try {
             long bytes = Files.size(file);
-            return ClusterKey.isFileLength(bytes) || (ClusterKey.isFileLength(bytes - ClusterKey.BYTES) && hasNextKey(file))
+            return ClusterKey.isFileLength(bytes)
+                            || (ClusterKey.isFileLength(bytes - ClusterKey.BYTES) && hasNextKey(file))
                     ? Optional.empty()
                     : Optional.of("expected exactly " + ClusterKey.BYTES + " random bytes, found " + bytes
                             + " bytes in " + file);

@@ -171,7 +171,8 @@ public final class KeyReplacement implements AutoCloseable {
     }
 
     private void learnActiveKey(ClusterKeys agreed) throws IOException {
-        KeyId active = agreed.active().map(Added::id).or(agreed::kept).map(KeyId::new).orElseGet(ring::active);
+        KeyId active =
+                agreed.active().map(Added::id).or(agreed::kept).map(KeyId::new).orElseGet(ring::active);
         if (!ring.activate(active)) {
             throw new IOException("the cluster key file lacks the active key " + active);
         }
@@ -180,7 +181,9 @@ public final class KeyReplacement implements AutoCloseable {
 
     /** An operator who provides the keys can remove the former one too early. */
     private void requireFormerKey(ClusterKeys agreed) throws IOException {
-        if (ring.isProvided() && !agreed.added().isEmpty() && ring.ids().size() <= agreed.added().size()) {
+        if (ring.isProvided()
+                && !agreed.added().isEmpty()
+                && ring.ids().size() <= agreed.added().size()) {
             throw new IOException("the cluster key file lacks the old key, which is needed until the replacement is"
                     + " finished; put it back in front of the new key, and restart the node");
         }
@@ -271,7 +274,8 @@ public final class KeyReplacement implements AutoCloseable {
         if (next.isEmpty()) {
             return new Decision.Refused(ClusterKeys.Refusal.NO_NEW_KEY);
         }
-        Decision decision = change(keys -> keys.begin(next.get().id().value(), next.get().sealed()));
+        Decision decision =
+                change(keys -> keys.begin(next.get().id().value(), next.get().sealed()));
         poller.execute(this::poll);
         return decision;
     }

@@ -47,6 +47,21 @@ class AdminSectionTest {
     }
 
     @Test
+    void turnsOffRevocationChecksOnlyForTheWordNone() throws ConfigurationException {
+        String key = "admin.operators.revocation-lists";
+
+        assertThat(files.with(key, "none")
+                        .load()
+                        .admin()
+                        .orElseThrow()
+                        .operators()
+                        .revocationLists())
+                .isEmpty();
+        assertThat(problems(files.with(key, "[]"))).singleElement().asString().contains(key);
+        assertThat(problems(files.without(key))).singleElement().asString().contains(key + ": missing");
+    }
+
+    @Test
     void canBeSwitchedOffAndIsCheckedAllTheSame() throws ConfigurationException {
         assertThat(files.with("admin.enabled", "false").load().admin()).isEmpty();
         assertThat(problems(files.with("admin.port", "0")))

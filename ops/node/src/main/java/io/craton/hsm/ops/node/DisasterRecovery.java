@@ -47,7 +47,8 @@ public final class DisasterRecovery {
         Path previousData =
                 raft.resolveSibling("raft.before-" + configuration.cluster().name());
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
-                ClusterKey key = ClusterKey.load(configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
+                ClusterKey key = ClusterKey.load(
+                        configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
             ClusterKeyCheck.check(
                     key, configuration.cluster().keyFile(), configuration.node().dataDirectory());
             Path source = Files.exists(raft) ? raft : previousData;
@@ -80,7 +81,8 @@ public final class DisasterRecovery {
      * @throws NodeStartException with a one-line message
      */
     public Manifest verify(Path backup) throws NodeStartException {
-        try (ClusterKey key = ClusterKey.load(configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
+        try (ClusterKey key = ClusterKey.load(
+                configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
             Files.createDirectories(configuration.node().dataDirectory());
             Path trial = raft.resolveSibling("backup.trial");
             try (DataDirectory _ = DataDirectory.open(trial)) {
@@ -114,7 +116,8 @@ public final class DisasterRecovery {
     public Manifest restore(Path backup) throws NodeStartException {
         Path unpacked = raft.resolveSibling("backup.unpacked");
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
-                ClusterKey key = ClusterKey.load(configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
+                ClusterKey key = ClusterKey.load(
+                        configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
             if (Files.exists(raft)) {
                 throw new NodeStartException(
                         raft + " already exists: a backup can only be restored on a node without data");

@@ -36,8 +36,8 @@ record NodeFoundation(
             throws IOException, TlsFilesException, NodeStartException {
         KnownLevel level = KnownLevel.open(configuration.node().dataDirectory());
         NodeCertificates certificates = NodeCertificates.open(configuration);
-        ClusterKey clusterKey =
-                started.add(ClusterKey.load(configuration.cluster().keyFile(), configuration.node().dataDirectory()));
+        ClusterKey clusterKey = started.add(ClusterKey.load(
+                configuration.cluster().keyFile(), configuration.node().dataDirectory()));
         ClusterKeyCheck.check(
                 clusterKey,
                 configuration.cluster().keyFile(),

@@ -96,13 +96,15 @@ final class NodeMembership implements AutoCloseable {
     void begin(Host host) {
         var _ = worker.scheduleWithFixedDelay(
                 () -> poll(host), POLL_INTERVAL.toMillis(), POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        var _ = worker.scheduleWithFixedDelay(this::setPeerTimeouts, 0, SOCKET_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = worker.scheduleWithFixedDelay(
+                this::setPeerTimeouts, 0, SOCKET_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void setPeerTimeouts() {
         try {
             PeerTimeouts.apply(raft.members(GroupId.META).stream()
-                    .flatMap(member -> Stream.of(member.peer().raftPort(), member.peer().actorPort()))
+                    .flatMap(member ->
+                            Stream.of(member.peer().raftPort(), member.peer().actorPort()))
                     .collect(Collectors.toUnmodifiableSet()));
         } catch (IOException | RuntimeException e) {
             if (!timeoutsFailed) {

@@ -60,7 +60,8 @@ final class PeerTimeouts {
             for (Path file : files) {
                 int socket = Integer.parseInt(String.valueOf(file.getFileName()));
                 int remote = port(GETPEERNAME, socket, address, number);
-                if (remote != 0 && (ports.contains(remote) || ports.contains(port(GETSOCKNAME, socket, address, number)))) {
+                if (remote != 0
+                        && (ports.contains(remote) || ports.contains(port(GETSOCKNAME, socket, address, number)))) {
                     set(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, SILENCE_SECONDS * 1000, number);
                     set(socket, IPPROTO_TCP, TCP_KEEPIDLE, PROBE_SECONDS, number);
                     set(socket, IPPROTO_TCP, TCP_KEEPINTVL, PROBE_SECONDS, number);

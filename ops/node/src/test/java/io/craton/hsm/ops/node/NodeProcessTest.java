@@ -124,13 +124,16 @@ class NodeProcessTest {
         Path data = Files.createDirectory(directory.resolve("data"));
         parts.failure().toCompletableFuture().complete("the end");
         assertThatThrownBy(() -> new NodeProcess(configuration, c -> parts).run())
-                .isInstanceOfSatisfying(NodeStartException.class, e -> assertThat(e.isRemoval()).isFalse());
+                .isInstanceOfSatisfying(
+                        NodeStartException.class, e -> assertThat(e.isRemoval()).isFalse());
 
         new RemovalMarker(data).create();
 
         for (NodeAssembly assembly : List.<NodeAssembly>of(c -> parts, ClusteredNode::start)) {
             assertThatThrownBy(() -> new NodeProcess(configuration, assembly).run())
-                    .isInstanceOfSatisfying(NodeStartException.class, e -> assertThat(e.isRemoval()).isTrue());
+                    .isInstanceOfSatisfying(
+                            NodeStartException.class,
+                            e -> assertThat(e.isRemoval()).isTrue());
         }
     }
 

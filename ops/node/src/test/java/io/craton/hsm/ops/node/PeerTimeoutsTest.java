@@ -25,7 +25,8 @@ class PeerTimeoutsTest {
 
             for (Socket socket : List.of(outgoing, incoming)) {
                 assertThat(socket.getKeepAlive()).isTrue();
-                assertThat(socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE)).isLessThan(PeerTimeouts.SILENCE_SECONDS);
+                assertThat(socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE))
+                        .isLessThan(PeerTimeouts.SILENCE_SECONDS);
             }
             assertThat(application.getKeepAlive()).isFalse();
         }

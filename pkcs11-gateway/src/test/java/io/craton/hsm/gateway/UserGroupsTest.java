@@ -1,0 +1,35 @@
+package io.craton.hsm.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.craton.hsm.gateway.request.SlotSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class UserGroupsTest {
+    @Test
+    void findsNoMembersAmongUnknownUsersAndGroups() {
+        assertThat(UserGroups.isMember("nobody-of-this-name", "root")).isFalse();
+        assertThat(UserGroups.isMember("root", "no-group-of-this-name")).isFalse();
+    }
+
+    @Test
+    void admitsAUserBySupplementaryGroup() throws IOException {
+        Optional<String[]> entry = Files.readAllLines(Path.of("/etc/group")).stream()
+                .map(line -> line.split("[:,]", -1))
+                .filter(fields -> fields.length > 3 && !fields[3].isEmpty())
+                .findFirst();
+        assumeTrue(entry.isPresent(), "no group in /etc/group has supplementary members");
+        Application application = new Application("web", Set.of(), Set.of(entry.get()[0]), SlotSet.ALL);
+
+        assertThat(application.matches(new LocalUser(1000, entry.get()[3], "primary")))
+                .isTrue();
+        assertThat(application.matches(new LocalUser(1001, "nobody-of-this-name", "primary")))
+                .isFalse();
+    }
+}
