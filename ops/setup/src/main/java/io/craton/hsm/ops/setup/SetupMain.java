@@ -11,11 +11,13 @@ import io.craton.hsm.ops.setup.commands.ClientCertificateCommand;
 import io.craton.hsm.ops.setup.commands.HomeCommand;
 import io.craton.hsm.ops.setup.commands.InitCommand;
 import io.craton.hsm.ops.setup.commands.InstallCommand;
+import io.craton.hsm.ops.setup.commands.KubernetesSecretsCommand;
 import io.craton.hsm.ops.setup.commands.OperatorCertificateCommand;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.guided.JoinCommand;
 import io.craton.hsm.ops.setup.guided.JoinTokenCommands;
 import io.craton.hsm.ops.setup.guided.SetupCommand;
+import io.craton.hsm.ops.setup.kubernetes.PodCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine;
@@ -41,10 +43,12 @@ public final class SetupMain {
         commands.put("join-token", JoinTokenCommands.class);
         commands.put("init", InitCommand.class);
         commands.put("install", InstallCommand.class);
+        commands.put("kubernetes-secrets", KubernetesSecretsCommand.class);
         commands.put("client-certificate", ClientCertificateCommand.class);
         commands.put("operator-certificate", OperatorCertificateCommand.class);
         commands.put("certificate", CertificateCommands.class);
         commands.put("ca", CaCommands.class);
+        commands.put("pod", PodCommand.class);
         commands.put("home", HomeCommand.class);
         return commands;
     }

@@ -131,7 +131,7 @@ public record Installation(
     }
 
     /** Tells a node to create a new cluster at its first start (docs/internals/replication.md). */
-    static void markFounding(Path data, Access access) {
+    public static void markFounding(Path data, Access access) {
         SafeFiles.directory(data.resolve("raft"), access);
         SafeFiles.write(data.resolve("raft/founding"), "", access);
     }

@@ -1,0 +1,1 @@
+# The templates take their settings as arguments: see templates/_client.tpl.

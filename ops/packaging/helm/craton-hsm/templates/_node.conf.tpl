@@ -1,0 +1,57 @@
+{{/* Only a node without data uses this list. Changing it restarts no pod. */}}
+{{- define "craton-hsm.members" -}}
+cluster.nodes = [
+{{- range until (int .Values.replicas) }}
+{{- $pod := printf "%s-%d" $.Release.Name . }}
+  { name = "{{ $pod }}", host = "{{ $pod }}.{{ include "craton-hsm.podDomain" $ }}", raft-port = 7101, actor-port = 7102 }
+{{- end }}
+]
+{{- end }}
+
+{{/* All other settings. Changing them restarts the pods. */}}
+{{- define "craton-hsm.settings" -}}
+{{- $lists := .Values.tls.revocationLists -}}
+{{- $managed := .Values.tls.certManager.enabled -}}
+cluster {
+  name = {{ .Values.cluster.name | default .Release.Name | quote }}
+  key-file = "/etc/craton-hsm/key/cluster.key"
+  token-groups = {{ .Values.cluster.tokenGroups }}
+  slots = {{ .Values.cluster.slots }}
+}
+node {
+  name = ${POD_NAME}
+  data-directory = "/var/lib/craton-hsm/data"
+  listen-address = "0.0.0.0"
+}
+tls {
+  ca = "/etc/craton-hsm/trust/ca.pem"
+  certificate = {{ if $managed }}"/etc/craton-hsm/tls/"${POD_NAME}".pem"{{ else }}"/etc/craton-hsm/node.pem"{{ end }}
+  private-key = {{ if $managed }}"/etc/craton-hsm/tls/"${POD_NAME}".key"{{ else }}"/etc/craton-hsm/node.key"{{ end }}
+  revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/ca.crl" ]` "none" $lists.nodes }}
+}
+gateway {
+  socket = "/tmp/gateway.sock"
+  tls {
+    host = "0.0.0.0"
+    port = 7106
+    authorities = "/etc/craton-hsm/trust/applications.pem"
+    revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/applications.crl" ]` "none" $lists.applications }}
+  }
+  applications = {{ toJson .Values.applications }}
+}
+status.socket = "/tmp/status.sock"
+admin {
+  host = "0.0.0.0"
+  port = 7103
+  operators {
+    authorities = "/etc/craton-hsm/trust/operators.pem"
+    revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/operators.crl" ]` "none" $lists.operators }}
+    roles = {{ toJson .Values.roles }}
+  }
+  console { enabled = {{ .Values.console.enabled }}, port = 7104 }
+  health.port = 7108
+}
+{{- with .Values.extraConfig }}
+{{ . }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,142 @@
+# See docs/install/kubernetes.md. The chart contains and creates no secrets: create them first with
+# "craton-hsm kubernetes-secrets".
+
+image:
+  # The registry and name to which you have pushed the image.
+  repository: localhost/craton-hsm
+  # Default: the chart's appVersion.
+  tag: ""
+  # If set, it is used instead of the tag.
+  digest: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets.
+  pullSecrets: []
+
+# Number of nodes: 1, 3, 5 or 7. Changing it does not change the members of the cluster: add and
+# remove them with craton-admin.
+replicas: 3
+
+# Keeps the pods running without their nodes, for "craton-hsm recover" and "craton-hsm restore".
+maintenance: false
+
+cluster:
+  # Default: the name of the release. Change it only during a disaster recovery.
+  name: ""
+  # Cannot be changed after the cluster was created.
+  tokenGroups: 3
+  slots: 4
+
+# The DNS domain of the Kubernetes cluster.
+clusterDomain: cluster.local
+
+clusterKey:
+  # Secret with the entry cluster.key. Default: RELEASE-cluster-key.
+  secret: ""
+
+tls:
+  # Secret with the CA certificates and revocation lists: ca.pem, ca.crl, operators.pem,
+  # operators.crl, applications.pem and applications.crl. Default: RELEASE-trust.
+  trustSecret: ""
+  # Secret with POD.pem and POD.key for each pod. Not used with cert-manager. Default: RELEASE-nodes.
+  nodeSecret: ""
+  # Disable the list of a CA that issues none. Its certificates then cannot be revoked.
+  revocationLists:
+    nodes: true
+    operators: true
+    applications: true
+  certManager:
+    enabled: false
+    # Use this issuer for nothing else: each of its certificates is accepted as that of a node.
+    issuerRef:
+      name: ""
+      kind: Issuer
+      group: cert-manager.io
+    duration: 2160h
+    # Further DNS names of the nodes, such as that of a load balancer.
+    extraHosts: []
+
+# gateway.applications: the slots that each application sees. A certificate can restrict them further.
+applications:
+  - {name: "*", slots: all}
+
+# admin.operators.roles: the roles of each group of operators.
+roles:
+  - {group: ou=viewers, roles: [viewer]}
+  - {group: ou=operators, roles: [operator]}
+  - {group: ou=security-officers, roles: [security-officer]}
+  - {group: ou=crypto-officers, roles: [crypto-officer]}
+  - {group: ou=cluster-admins, roles: [cluster-admin]}
+  - {group: ou=auditors, roles: [auditor]}
+  - {group: ou=approvers, roles: [approver]}
+
+console:
+  enabled: true
+
+# Appended to node.conf (docs/reference/configuration.md). It is stored in a ConfigMap: mount files
+# with secrets through extraVolumes, with defaultMode 0440.
+extraConfig: ""
+extraVolumes: []
+extraVolumeMounts: []
+
+# Further JVM flags. If you raise -Xmx, raise the memory below by the same amount.
+javaOptions: []
+
+# 512 MiB of heap, 256 MiB of direct buffers, and room for classes, RocksDB and "kubectl exec".
+# No CPU limit: a throttled leader loses its leadership.
+resources:
+  requests: {cpu: "1", memory: 1536Mi}
+  limits: {memory: 1536Mi}
+
+# Kubernetes does not allow changes to these settings after the installation.
+persistence:
+  # Default: the default storage class.
+  storageClass: ""
+  size: 10Gi
+
+# How long a pod that is asked to stop waits until the cluster can do without it.
+stopWaitSeconds: 300
+
+services:
+  client:
+    type: ClusterIP
+    annotations: {}
+  admin:
+    type: ClusterIP
+    annotations: {}
+
+networkPolicy:
+  enabled: true
+  # Each list contains NetworkPolicy peers. An empty list admits nobody.
+  applications:
+    - namespaceSelector: {}
+      podSelector:
+        matchLabels: {craton-hsm/client: "true"}
+  # API and console. "kubectl port-forward" needs no entry.
+  operators: []
+  # Prometheus.
+  monitoring: []
+  # Egress rules in addition to DNS and the other nodes: LDAP, OpenID Connect, audit collectors.
+  extraEgress: []
+
+serviceMonitor:
+  enabled: false
+  # Secret of type kubernetes.io/tls with the certificate of an operator in the group "viewers".
+  # Default: RELEASE-metrics.
+  secret: ""
+  interval: 30s
+  labels: {}
+
+# "required" puts each pod on a machine of its own. Use "preferred" only for tests.
+antiAffinity: required
+nodeAffinity: {}
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+podLabels: {}
+
+# On OpenShift, set all three to null.
+podSecurityContext:
+  runAsUser: 65532
+  runAsGroup: 65532
+  fsGroup: 65532

@@ -1,0 +1,226 @@
+package io.craton.hsm.ops.packaging;
+
+import static io.craton.hsm.ops.packaging.Manifests.at;
+import static io.craton.hsm.ops.packaging.Manifests.list;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The container image, run as the chart and the installation guide say. */
+@Tag("long")
+@Tag("own-cluster")
+@SuppressWarnings("NullAway.Init") // set before all tests
+class ImageIT {
+    private static final String POD_HOST = "hsm-0.hsm-nodes.hsm.svc.cluster.local";
+    private static final String ADMIN_HOST = "hsm-admin.hsm.svc";
+    private static final String HOSTS = "--add-host=" + POD_HOST + ":127.0.0.1";
+    private static final String NODE_NETWORK = "--network=container:node";
+    private static final String PIN = "image-test-pin";
+
+    @TempDir
+    static Path scratch;
+
+    private static Path archive;
+    private static Containers containers;
+
+    @BeforeAll
+    static void loadImage() {
+        RootFileSystem.assumeAvailable();
+        Packages.assumePrograms("podman", "runc", "curl", "pkcs11-tool");
+        archive = Packages.file(".tar", "image");
+        containers = new Containers(scratch.resolve("c"), archive);
+    }
+
+    @AfterAll
+    static void removeContainers() {
+        if (containers != null) {
+            containers.close();
+        }
+    }
+
+    @Test
+    void hasNoShellAndDoesNotRunAsRoot() {
+        String root = containers
+                .podman("image", "mount", containers.image())
+                .succeeds()
+                .out()
+                .strip();
+        Result programs =
+                Result.of("find", root, "-type", "f", "-perm", "/111", "!", "-name", "*.so*", "-printf", "%P\\n");
+
+        assertThat(programs.succeeds().out().lines())
+                .filteredOn(path -> !path.startsWith("usr/lib/craton-hsm/runtime/"))
+                .containsExactly("usr/bin/craton-hsm");
+        assertThat(containers
+                        .podman("inspect", "--format", "{{.Config.User}}", containers.image())
+                        .out())
+                .isEqualToIgnoringNewLines("65532:65532");
+    }
+
+    @Test
+    void theImageAndTheChartsAreReproducible() throws IOException {
+        Path again = scratch.resolve("again");
+        Result.of(Packages.command(again, List.of("--fast", "image", "helm"))).succeeds();
+
+        assertThat(Files.mismatch(archive, again.resolve(archive.getFileName())))
+                .isEqualTo(-1);
+        String version = containers.image().substring(containers.image().indexOf(':') + 1);
+        Path chart = Packages.file("/craton-hsm-" + version + ".tgz", "helm");
+        assertThat(chart).hasSameBinaryContentAs(again.resolve(chart.getFileName()));
+        assertThat(at(Manifests.render(scratch, chart, "").pod(), "containers.0.image")
+                        .getAsString())
+                .isEqualTo(containers.image());
+    }
+
+    @Test
+    void runsANodeOfTheChartWithWhichAnApplicationSigns() throws IOException {
+        Files.createDirectory(home());
+        setup("kubernetes-secrets", "--release=hsm", "--namespace=hsm", "--replicas=1");
+        Manifests objects = Manifests.render(scratch, "{replicas: 1, javaOptions: ['-XX:TieredStopAtLevel=1']}")
+                .and(ChartSecretsTest.secrets(scratch, home()));
+        PodVolumes node = PodVolumes.create(scratch.resolve("hsm-0"), "hsm-0", objects.pod(), objects);
+        node.applyOwnership();
+
+        createCluster(node);
+        containers.run(node, "containers.0", "--detach", "--name=node", HOSTS).succeeds();
+        awaitProbes(node.pod());
+        assertThat(containers.podman("exec", "node", "craton-hsm", "pod", "read", "/etc/craton-hsm/node.pem"))
+                .extracting(Result::out)
+                .isEqualTo(Files.readString(home().resolve("hsm-0/node.pem")));
+        scrapeMetrics();
+        createToken();
+        signFromAnApplicationPod();
+
+        containers.podman("stop", "--time=600", "node").succeeds();
+        assertThat(containers.podman("wait", "node").out()).isEqualToIgnoringNewLines("143");
+        assertThat(containers.run(node, "initContainers.0", HOSTS).succeeds().out())
+                .as("a pod with data does not wait")
+                .isEqualToIgnoringNewLines("Starting the node.");
+    }
+
+    private static void createCluster(PodVolumes node) throws IOException {
+        containers
+                .run(node, "initContainers.0", "--detach", "--name=bootstrap", HOSTS)
+                .succeeds();
+        await().atMost(Result.DEADLINE)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> log("bootstrap").contains("The volume is empty"));
+        containers
+                .podman("exec", "bootstrap", "craton-hsm", "pod", "create-cluster")
+                .succeeds();
+        assertThat(containers.podman("wait", "bootstrap").out()).isEqualToIgnoringNewLines("0");
+    }
+
+    private static void awaitProbes(JsonObject pod) {
+        for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+            String url = "https://127.0.0.1:7108"
+                    + at(pod, "containers.0." + probe + ".httpGet.path").getAsString();
+            await().atMost(Result.DEADLINE).pollInterval(Duration.ofSeconds(2)).until(() -> {
+                assertThat(containers
+                                .podman("ps", "--quiet", "--filter=name=node")
+                                .out())
+                        .as(() -> log("node"))
+                        .isNotBlank();
+                return curl("--insecure", url).exitCode() == 0;
+            });
+        }
+    }
+
+    /** As the ServiceMonitor does it. */
+    private static void scrapeMetrics() {
+        setup("operator-certificate", "prometheus", "--roles=viewer");
+        Result metrics = curl(
+                "--resolve",
+                ADMIN_HOST + ":7103:127.0.0.1",
+                "--cacert",
+                home().resolve("ca/ca.pem").toString(),
+                "--cert",
+                home().resolve("operators/prometheus.pem").toString(),
+                "--key",
+                home().resolve("operators/prometheus.key").toString(),
+                "https://" + ADMIN_HOST + ":7103/metrics");
+        assertThat(metrics.succeeds().out()).contains("craton_cluster_quorum_available");
+    }
+
+    private static void createToken() throws IOException {
+        Files.setAttribute(Files.writeString(home().resolve("pin"), PIN), "unix:mode", 0600);
+        admin("token init --slot 0 --label first --so-pin-file pin");
+        admin("pin reset --slot 0 --so-pin-file pin --new-pin-file pin");
+    }
+
+    private static void signFromAnApplicationPod() throws IOException {
+        setup("client-certificate", "web");
+        Manifests example = Manifests.parse(scratch, Manifests.example("install-client"));
+        JsonObject pod = at(example.get("Pod", "web"), "spec").getAsJsonObject();
+        PodVolumes volumes = PodVolumes.create(
+                scratch.resolve("web"), "web", pod, Manifests.secret("web-hsm", home().resolve("applications/web")));
+        volumes.applyOwnership();
+        containers.run(volumes, "initContainers.0").succeeds();
+
+        // This machine's pkcs11-tool stands in for the application's image.
+        List<String> options =
+                Containers.options(volumes, list(pod, "containers").getFirst().getAsJsonObject());
+        Path out = Files.setAttribute(Files.createDirectory(scratch.resolve("out")), "unix:mode", 0777);
+        options.addAll(List.of(
+                NODE_NETWORK, "--volume=/usr:/usr:ro", "--volume=" + out + ":/out", "--entrypoint=pkcs11-tool"));
+        String tool = "--module /opt/craton-hsm/libcraton_hsm.so --login --pin " + PIN + " --id 01 ";
+        containers
+                .run(options, words(tool + "--keypairgen --key-type EC:prime256v1"))
+                .succeeds();
+        containers
+                .run(options, words(tool + "--sign -m ECDSA-SHA256 -i /etc/passwd -o /out/signature"))
+                .succeeds();
+        assertThat(out.resolve("signature")).hasSize(64);
+    }
+
+    private static void setup(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.add("--home=/work");
+        containers
+                .run(List.of("--user=0", "--volume=" + home() + ":/work"), all)
+                .succeeds();
+    }
+
+    private static void admin(String arguments) {
+        String connection = " --endpoint https://" + POD_HOST + ":7103 --ca ca/ca.pem"
+                + " --certificate operators/security-officer.pem --private-key operators/security-officer.key";
+        List<String> options = List.of(
+                "--user=0",
+                "--volume=" + home() + ":/work",
+                "--workdir=/work",
+                NODE_NETWORK,
+                "--entrypoint=craton-admin");
+        containers.run(options, words(arguments + connection)).succeeds();
+    }
+
+    private static Result curl(String... arguments) {
+        List<String> command = new ArrayList<>(words("curl --fail --silent --show-error --max-time 120 --noproxy *"));
+        command.addAll(List.of(arguments));
+        return containers.inNetworkOf("node", command.toArray(String[]::new));
+    }
+
+    private static String log(String container) {
+        Result log = containers.podman("logs", container);
+        return log.out() + log.err();
+    }
+
+    private static List<String> words(String text) {
+        return List.of(text.split(" ", -1));
+    }
+
+    private static Path home() {
+        return scratch.resolve("home");
+    }
+}
