@@ -290,6 +290,7 @@ static CK_RV answer_slots(struct exchange *x) {
         {CKM_EC_KEY_PAIR_GEN, 256, 384, CKF_GENERATE_KEY_PAIR},
         {CKM_AES_KEY_GEN, 16, 32, CKF_GENERATE},
         {CKM_AES_KEY_WRAP, 16, 32, CKF_WRAP | CKF_UNWRAP},
+        {CKM_DES_MAC, 8, 8, SIGNS}, /* stands for a mechanism that is newer than the library */
     };
     struct ch_mechanism_list_reply reply = {
         .mechanisms = {.count = sizeof mechanisms / sizeof *mechanisms, .items = mechanisms},

@@ -113,7 +113,7 @@ static void lists_slots_tokens_and_mechanisms(void) {
     CK_MECHANISM_TYPE types[32];
     count = 32;
     OK(p11->C_GetMechanismList(0, types, &count));
-    CHECK(count == 10);
+    CHECK(count == 11);
     CK_MECHANISM_INFO mechanism;
     OK(p11->C_GetMechanismInfo(0, CKM_ECDSA, &mechanism));
     CHECK(mechanism.ulMaxKeySize == 384);

@@ -57,6 +57,15 @@ static void validates_when_an_operation_begins(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void does_not_drop_the_parameters_of_a_newer_mechanism(void) {
+    start_node(0, NULL);
+    CK_SESSION_HANDLE s = begin(1, NULL);
+    CK_MECHANISM with = {CKM_DES_MAC, iv, 8}, without = {CKM_DES_MAC, NULL, 0};
+    CHECK_RV(p11->C_SignInit(s, &with, SECRET_KEY), CKR_MECHANISM_PARAM_INVALID);
+    OK(p11->C_SignInit(s, &without, SECRET_KEY));
+    OK(p11->C_Finalize(NULL));
+}
+
 static void answers_lengths_without_asking(void) {
     start_node(0, NULL);
     CK_SESSION_HANDLE s = begin(1, NULL);
@@ -370,6 +379,7 @@ static void spends_a_pin_on_one_message(void) {
 const struct test operation_tests[] = {
     {"takes_one_round_trip_for_a_signature", takes_one_round_trip_for_a_signature},
     {"validates_when_an_operation_begins", validates_when_an_operation_begins},
+    {"does_not_drop_the_parameters_of_a_newer_mechanism", does_not_drop_the_parameters_of_a_newer_mechanism},
     {"answers_lengths_without_asking", answers_lengths_without_asking},
     {"keeps_one_shot_and_parts_apart", keeps_one_shot_and_parts_apart},
     {"signs_and_verifies_in_parts_with_one_request", signs_and_verifies_in_parts_with_one_request},

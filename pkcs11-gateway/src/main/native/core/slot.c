@@ -5,7 +5,7 @@
 
 #include "call.h"
 
-/* Maximum age of the cached mechanism table for C_GetMechanismList. The nodes may have been upgraded since. */
+/* Maximum age of a cached mechanism table that is listed or lacks a mechanism. The nodes may have been upgraded since. */
 #define TABLE_AGE_MS 60000
 
 void ch_slots_init(struct ch_slots *slots) {
@@ -294,7 +294,11 @@ static CK_RV find_entry(struct ch_library *library, CK_SLOT_ID slot, CK_MECHANIS
 
 CK_RV ch_slot_mechanism(struct ch_library *library, uint32_t slot, CK_MECHANISM_TYPE type, struct ch_mechanism_entry *entry) {
     CK_RV rv = need_table(library, slot, 0);
-    return rv == CKR_OK ? find_entry(library, slot, type, entry) : rv;
+    if (rv == CKR_OK && find_entry(library, slot, type, entry) != CKR_OK) {
+        rv = need_table(library, slot, TABLE_AGE_MS);
+        return rv == CKR_OK ? find_entry(library, slot, type, entry) : rv;
+    }
+    return rv;
 }
 
 static CK_RV token_absent(CK_RV rv) {

@@ -98,6 +98,10 @@ static CK_RV encode_bytes(const CK_MECHANISM *mechanism, CK_ULONG size, bool opt
 CK_RV ch_encode_parameters(const CK_MECHANISM *mechanism, struct ch_buffer *encoded, uint32_t *tag_bytes) {
     CK_GCM_PARAMS gcm;
     *tag_bytes = 0;
+    if (ch_rule_of(mechanism->mechanism) == &unknown && mechanism->ulParameterLen != 0) {
+        /* A mechanism of a newer node. Dropping an optional parameter, such as a context, would change the result. */
+        return CKR_MECHANISM_PARAM_INVALID;
+    }
     switch (ch_rule_of(mechanism->mechanism)->parameters) {
         case CH_NO_PARAMETERS:
             return CKR_OK; /* ignored: some applications, such as PowerDNS, leave it uninitialised */

@@ -197,8 +197,10 @@ final class Connection implements Runnable {
             in.reset(frames.frame(), 0, frames.length());
             RequestHeader header = RequestHeader.read(in);
             if (!Wire.hasMessage(header.type())) {
+                // A newer client. A disconnect would make it count this node as failed, and then every other node.
                 service.counters().framesUnknown.increment();
-                return false;
+                send(header, new WireResult(Ckr.FUNCTION_NOT_SUPPORTED, 0, null), sender);
+                return true;
             }
             if (frames.isOverQuota()) {
                 send(header, service.refused(quota(), Ckr.DEVICE_MEMORY, "request-megabytes"), sender);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Frames;
 import io.craton.hsm.gateway.wire.Reply;
+import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.RequestHeader;
 import io.craton.hsm.gateway.wire.Slice;
@@ -148,6 +149,17 @@ class GatewayInputIT {
     }
 
     @Test
+    void choosesItsOwnVersionForAClientThatAlsoHasLaterOnes() throws IOException {
+        try (GatewayClient client = GatewayClient.connect(gateway.socket)) {
+            Request.Handshake newer = new Request.Handshake(
+                    Wire.MAGIC, Wire.MIN_VERSION, Wire.MAX_VERSION + 3, Slice.EMPTY, Slice.EMPTY, 1, "test");
+            assertThat(client.ask(newer, 0).body())
+                    .isInstanceOfSatisfying(
+                            Reply.Handshake.class, reply -> assertThat(reply.version()).isEqualTo(Wire.MAX_VERSION));
+        }
+    }
+
+    @Test
     void refusesAnIdentityThatWasNeverIssued() throws IOException {
         try (GatewayClient client = GatewayClient.connect(gateway.socket)) {
             GatewayClient.Answered answered =
@@ -217,10 +229,14 @@ class GatewayInputIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 59, 63, 1000, 65535})
-    void closesAConnectionThatSendsAnUnknownType(int type) throws IOException {
+    void refusesARequestOfAnUnknownTypeAndGoesOn(int type) throws IOException {
         try (GatewayClient client = gateway.client()) {
             client.send(frame(type, 1, new Request.Ping()));
-            assertThat(client.isClosedByGateway()).isTrue();
+            ReplyHeader reply = client.receive().header();
+            assertThat(reply.type()).isEqualTo(type);
+            assertThat(reply.code()).isEqualTo(Ckr.FUNCTION_NOT_SUPPORTED);
+            assertThat(reply.flags() & ReplyHeader.RETRY).isZero();
+            assertThat(client.code(new Request.Ping())).isEqualTo(Ckr.OK);
         }
         awaitCount(GatewayMetrics::framesUnknown, 1);
     }
@@ -307,7 +323,8 @@ class GatewayInputIT {
         }
         client.close();
         GatewayMetrics metrics = gateway.metrics();
-        assertThat(metrics.framesUnknown()).as("seed " + SEED).isEqualTo(closed);
+        assertThat(closed).as("seed " + SEED).isZero();
+        assertThat(metrics.framesUnknown()).as("seed " + SEED).isPositive();
         assertThat(metrics.framesMalformed())
                 .as("seed " + SEED)
                 .isBetween(RANDOM_FRAMES / 10L, RANDOM_FRAMES - RANDOM_FRAMES / 10L);

@@ -23,6 +23,9 @@ class ClientRulesTest {
 
     private static final String ANY = "ANY";
 
+    /** The library lists these mechanisms too, because it refuses parameters for a mechanism that it does not know. */
+    private static final String DEFAULT_ROW = "{CKM_%s, CH_NO_PARAMETERS, CH_OUTPUT_UNKNOWN, 0, ANY, ANY, false},\n";
+
     @Test
     void theClientLibraryHasTheRulesOfTheCatalogue() {
         StringBuilder rows = new StringBuilder(HEAD);
@@ -32,6 +35,9 @@ class ClientRulesTest {
             }
         }
         rows.append(row("AES_KEY_WRAP_PAD", Mechanism.AES_KEY_WRAP_KWP));
+        Arrays.stream(Mechanism.values())
+                .filter(mechanism -> !needsRule(mechanism))
+                .forEach(mechanism -> rows.append(DEFAULT_ROW.formatted(mechanism.name())));
         Golden.verify(Path.of("src/main/native/mechanism/mechanism_rules.inc"), rows.toString());
     }
 
