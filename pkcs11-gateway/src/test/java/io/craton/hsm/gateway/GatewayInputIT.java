@@ -155,7 +155,8 @@ class GatewayInputIT {
                     Wire.MAGIC, Wire.MIN_VERSION, Wire.MAX_VERSION + 3, Slice.EMPTY, Slice.EMPTY, 1, "test");
             assertThat(client.ask(newer, 0).body())
                     .isInstanceOfSatisfying(
-                            Reply.Handshake.class, reply -> assertThat(reply.version()).isEqualTo(Wire.MAX_VERSION));
+                            Reply.Handshake.class,
+                            reply -> assertThat(reply.version()).isEqualTo(Wire.MAX_VERSION));
         }
     }
 

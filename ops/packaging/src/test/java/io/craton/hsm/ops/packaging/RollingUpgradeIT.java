@@ -1,0 +1,263 @@
+package io.craton.hsm.ops.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.ops.NativeProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Upgrades three nodes from the previous version and rolls them back, with the script in docs/operate/upgrading.md,
+ * while applications use the previous and the current library. UpgradeIT covers raising the level.
+ */
+@Tag("long")
+@Tag("own-cluster")
+@Timeout(value = 60, unit = TimeUnit.MINUTES)
+class RollingUpgradeIT {
+    private static final List<String> NODES = List.of("n1", "n2", "n3");
+    private static final List<String> ADDRESSES = List.of("192.0.2.11", "192.0.2.12", "192.0.2.13");
+
+    private final List<RootFileSystem> systems = new ArrayList<>();
+    private final Map<String, RootFileSystem> nodes = new TreeMap<>();
+    private final List<Load> loads = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    /** Has the current library and craton-admin. */
+    private RootFileSystem workstation;
+
+    /** Has the previous library. */
+    private RootFileSystem oldClient;
+
+    @AfterEach
+    void stop() {
+        systems.forEach(RootFileSystem::close);
+    }
+
+    @Test
+    void upgradesAndRollsBackWithoutAFailedCall() throws IOException {
+        RootFileSystem.assumeAvailable();
+        Packages.assumePrograms("mvn", "gcc", "openssl", "curl");
+        PreviousVersion previous = PreviousVersion.pinned();
+        startSystems(previous);
+        createCluster(previous);
+        writeCommands();
+        Load generator = startApplications();
+        try {
+            rollingInstall(Packages.deb("node-deb"), "n1");
+            checkSafeToStopAmongOlderNodes();
+            rollingInstall(Packages.deb("node-deb"), "n2", "n3");
+            String madeByNewNodes = generator.awaitProgress();
+            rollingInstall(previous.deb("node-deb"), "n1", "n2", "n3");
+            checkNothingIsLost(generator, madeByNewNodes);
+        } catch (AssertionError | RuntimeException e) {
+            nodes.values()
+                    .forEach(node ->
+                            System.err.println(node.service("craton-hsm").log()));
+            throw e;
+        }
+    }
+
+    private void startSystems(PreviousVersion previous) {
+        for (String name : NODES) {
+            nodes.put(name, start(RootFileSystem.named(name).systemd(), previous.deb("node-deb")));
+        }
+        workstation = start(RootFileSystem.named("workstation"), Packages.deb("client-deb"), Packages.deb("admin-deb"));
+        oldClient = start(RootFileSystem.named("old-client"), previous.deb("client-deb"));
+        Network network = new Network(systems.getFirst());
+        systems.stream().skip(1).forEach(network::add);
+    }
+
+    private RootFileSystem start(RootFileSystem.Builder builder, Path... debs) {
+        RootFileSystem system = builder.start();
+        systems.add(system);
+        system.install(debs);
+        return system;
+    }
+
+    /** The previous version creates the files, as it did for the clusters that users upgrade. */
+    private void createCluster(PreviousVersion previous) {
+        Path home = directory.resolve("cluster");
+        String craton = previous.build().resolve("bin/craton").toString();
+        Result.of("env", "CRATON_HOME=" + home, craton, "init", ADDRESSES.get(0), ADDRESSES.get(1), ADDRESSES.get(2))
+                .succeeds();
+        Result.of("env", "CRATON_HOME=" + home, craton, "client-certificate", "load")
+                .succeeds();
+        systems.forEach(system -> Result.of("cp", "-a", home.toString(), system.file("/root") + "/")
+                .succeeds());
+        nodes.forEach((name, node) -> {
+            node.shell("""
+                    cd /root/cluster
+                    install -d -o craton-hsm -m 700 /etc/craton-hsm/key
+                    install -o craton-hsm -m 600 cluster.key /etc/craton-hsm/key
+                    install -o craton-hsm -m 600 %1$s/node.key /etc/craton-hsm
+                    install -m 644 %1$s/node.{conf,pem} ca/ca.{pem,crl} operators/operators.{pem,crl} \\
+                        applications/applications.{pem,crl} /etc/craton-hsm
+                    sed -E -i -e 's|[.][.]/cluster.key|key/cluster.key|' -e 's|[.][.]/[a-z]+/||g' \\
+                        -e 's|data-directory = data|data-directory = /var/lib/craton-hsm|' \\
+                        -e 's|socket = |&/run/craton-hsm/|' /etc/craton-hsm/node.conf
+                    cp -a %1$s/data/raft /var/lib/craton-hsm
+                    chown -R craton-hsm: /var/lib/craton-hsm
+                    """.formatted(name)).succeeds();
+            node.service("craton-hsm").start();
+        });
+        nodes.values().forEach(node -> node.service("craton-hsm").awaitServing());
+    }
+
+    /** Writes the documented script, and the commands with which it reaches the systems from this machine. */
+    private void writeCommands() throws IOException {
+        String page = Files.readString(Repository.resolve("docs/operate/upgrading.md"));
+        int start = page.indexOf("#!/bin/bash");
+        writeCommand("rolling-install", page.substring(start, page.indexOf("```", start)));
+        String settings = "CRATON_ADMIN_CA=/root/cluster/ca/ca.pem"
+                + " CRATON_ADMIN_CERTIFICATE=/root/cluster/operators/demo.pem"
+                + " CRATON_ADMIN_KEY=/root/cluster/operators/demo.key CRATON_ADMIN_ENDPOINT="
+                + ADDRESSES.stream().map(it -> "https://" + it + ":7103").collect(Collectors.joining(","));
+        writeCommand("craton-admin", forwarding(workstation, settings + " craton-admin"));
+        writeCommand("ssh", "#!/bin/bash\n[ \"$2\" = sudo ] && exec \"on-$1\" \"${@:3}\"\n");
+        writeCommand("scp", "#!/bin/bash\nexec \"on-${2%%:*}\" cp \"$1\" \"${2#*:}\"\n");
+        for (Map.Entry<String, RootFileSystem> node : nodes.entrySet()) {
+            writeCommand("on-" + node.getKey(), forwarding(node.getValue(), "CRATON_NO_STARTUP_CACHE=1"));
+        }
+    }
+
+    private static String forwarding(RootFileSystem system, String words) {
+        return "#!/bin/bash\nexec "
+                + String.join(" ", system.command("root", List.of(words)).command()) + " \"$@\"\n";
+    }
+
+    private void writeCommand(String name, String script) throws IOException {
+        Path file = Files.writeString(directory.resolve(name), script);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private Result run(String command) {
+        return Result.of("bash", "-c", "PATH=" + directory + ":$PATH; " + command);
+    }
+
+    /** @return the application that generates keys */
+    private Load startApplications() throws IOException {
+        Path program = NativeProgram.compile("p11_loop", directory);
+        for (RootFileSystem client : List.of(workstation, oldClient)) {
+            Result.of("cp", program.toString(), client.file("/usr/local/bin") + "/")
+                    .succeeds();
+            client.shell("echo 12345678 >/root/pin").succeeds();
+        }
+        run("craton-admin token init --slot 0 --label first --so-pin-file /root/pin")
+                .succeeds();
+        run("craton-admin pin reset --slot 0 --so-pin-file /root/pin --new-pin-file /root/pin")
+                .succeeds();
+        Load generator = new Load(workstation, loop(), "generate", "key");
+        loads.add(generator);
+        loads.add(new Load(workstation, loop(), "sign", "new-library"));
+        loads.add(new Load(oldClient, loop(), "sign", "old-library"));
+        awaitProgress();
+        return generator;
+    }
+
+    private static String loop() {
+        return "CRATON_HSM_CONFIG=/root/cluster/applications/load/client.conf"
+                + " p11_loop /usr/lib/*/pkcs11/libcraton_hsm.so first /root/pin";
+    }
+
+    private void awaitProgress() throws IOException {
+        for (Load load : loads) {
+            load.awaitProgress();
+        }
+    }
+
+    private void rollingInstall(Path deb, String... names) throws IOException {
+        List<RootFileSystem> changed = List.of(names).stream().map(nodes::get).toList();
+        List<String> before = changed.stream().map(RollingUpgradeIT::process).toList();
+        String pairs = List.of(names).stream().map(it -> it + "=" + it).collect(Collectors.joining(" "));
+
+        System.out.println(
+                run("rolling-install " + deb + " " + pairs).succeeds().out());
+
+        String version =
+                Result.of("dpkg-deb", "--field", deb.toString(), "Version").out();
+        for (int i = 0; i < names.length; i++) {
+            RootFileSystem node = changed.get(i);
+            assertThat(node.run("dpkg-query", "-W", "-f=${Version}\\n", "craton-hsm-node")
+                            .out())
+                    .isEqualTo(version);
+            assertThat(process(node)).isNotEqualTo(before.get(i)).contains("NRestarts=0");
+        }
+        awaitProgress();
+    }
+
+    private static String process(RootFileSystem node) {
+        return node.run("systemctl", "show", "-p", "MainPID", "-p", "NRestarts", "craton-hsm")
+                .succeeds()
+                .out();
+    }
+
+    /** Only n1 has been upgraded. */
+    private void checkSafeToStopAmongOlderNodes() {
+        await().atMost(Result.DEADLINE).until(() -> health("ready").endsWith("200"));
+        await().atMost(Result.DEADLINE).until(() -> health("safe-to-stop").endsWith("200"));
+        run("craton-admin node wait n2 --for safe-to-stop && craton-admin cluster drain n2")
+                .succeeds();
+        await().atMost(Result.DEADLINE).until(() -> health("safe-to-stop").endsWith("503"));
+        assertThat(health("safe-to-stop")).doesNotContain("n2");
+        assertThat(run("craton-admin node wait n1 --for safe-to-stop --timeout 0")
+                        .fails(1)
+                        .err())
+                .contains("n1 is not safe to stop");
+        run("craton-admin cluster drain --off n2").succeeds();
+    }
+
+    /** The body and the status of a health check of n1. */
+    private String health(String check) {
+        return run("nsenter --net=%s curl -sS --noproxy '*' --cacert %s -w '%%{http_code}' https://%s:7103/health/%s"
+                        .formatted(
+                                workstation.network(),
+                                directory.resolve("cluster/ca/ca.pem"),
+                                ADDRESSES.getFirst(),
+                                check))
+                .succeeds()
+                .out();
+    }
+
+    private void checkNothingIsLost(Load generator, String madeByNewNodes) throws IOException {
+        List<String> generated = generator.stop();
+        for (Load load : loads.subList(1, loads.size())) {
+            System.out.println(load.stop().size() + " signatures");
+        }
+        System.out.println(generated.size() + " key pairs");
+        List<String> stored = oldClient
+                .shell(loop() + " list - 0")
+                .succeeds()
+                .out()
+                .lines()
+                .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+                .toList();
+        assertThat(stored).containsAll(generated).doesNotHaveDuplicates();
+        new Load(oldClient, loop(), "sign", madeByNewNodes).awaitProgress();
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            JsonNode status = new ObjectMapper()
+                    .readTree(run("craton-admin status -o json").succeeds().out());
+            assertThat(status.path("nodes")).hasSize(3);
+            assertThat(status.path("alarms")).isEmpty();
+        });
+    }
+}
