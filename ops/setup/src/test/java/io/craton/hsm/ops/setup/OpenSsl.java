@@ -21,7 +21,7 @@ public final class OpenSsl {
 
     private OpenSsl() {}
 
-    /** @param authority the CA's certificate file and revocation list, without the extension */
+    /** The output of {@code openssl verify} with the files {@code authority}.pem and {@code authority}.crl. */
     public static String verify(Path authority, Path certificate, String... options) {
         String[] command = new String[6 + options.length];
         String[] first = {"bash", "-c", VERIFY, "bash", authority.toString(), certificate.toString()};

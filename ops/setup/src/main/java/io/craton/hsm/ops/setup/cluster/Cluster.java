@@ -36,7 +36,7 @@ public final class Cluster implements AutoCloseable {
         this.lock = DirectoryLock.take(layout.secrets());
     }
 
-    /** @throws SetupException if there is no cluster, or its CAs are on another machine */
+    /** Takes the lock. Fails if there is no cluster, or its CAs are on another machine. */
     public static Cluster open(Layout layout) {
         return open(layout, InstantSource.system());
     }
@@ -84,7 +84,7 @@ public final class Cluster implements AutoCloseable {
                 .orElseThrow(() -> new SetupException("no node is configured for the CAs in " + layout.secrets()));
     }
 
-    /** @throws SetupException unless the node is known */
+    /** The configuration of a node. Fails unless the node is known. */
     public NodeConf node(String name) {
         List<String> names = layout.nodes();
         if (!names.contains(name)) {

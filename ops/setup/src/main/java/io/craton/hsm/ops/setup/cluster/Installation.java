@@ -75,7 +75,7 @@ public record Installation(
         return Files.exists(file) ? Optional.of(NodeConf.read(file)) : Optional.empty();
     }
 
-    /** @throws SetupException if a node is configured here, or has left data */
+    /** Fails if a node is configured here, or has left data. */
     public void requireUnused() {
         if (Files.exists(NodeFile.CONFIGURATION.in(configuration))) {
             throw new SetupException("a node is already configured in " + configuration);

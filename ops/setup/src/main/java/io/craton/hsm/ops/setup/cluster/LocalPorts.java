@@ -2,6 +2,7 @@ package io.craton.hsm.ops.setup.cluster;
 
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -39,7 +40,7 @@ final class LocalPorts {
     /** Connects instead of binding, which could take the port from a node that is just starting. */
     private static boolean listens(int port) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(Node.LOOPBACK, port), TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(Node.LOOPBACK), port), TIMEOUT_MILLIS);
             return true;
         } catch (IOException e) {
             return false;

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * The text of a {@code node.conf}: the only code that writes one. Immutable. Reading a setting that is missing throws
  * a {@link ConfigException}.
  */
+@SuppressWarnings("InlineFormatString") // Templates of many lines are easier to read on their own.
 public final class NodeConf {
     /** Each role has a group of its own: an operator with {@code OU=auditors} has the role {@code auditor}. */
     public static final List<String> ROLES =

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
 public final class ClientCertificateCommand extends FilesCommand {
     private static final String SLOT = "([0-9]|[1-5][0-9]|6[0-3])";
 
+    @SuppressWarnings("InlineFormatString") // Templates of many lines are easier to read on their own.
     private static final String ISSUED = """
             Issued a certificate for the application %s, valid until %s and for %s.
             Copy these files from %s to the application's machine:

@@ -5,6 +5,9 @@ import io.craton.hsm.ops.setup.cluster.Lifetimes;
 import io.craton.hsm.ops.setup.cluster.NewCluster;
 import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.Ports;
+import io.craton.hsm.ops.setup.files.SafeFiles;
+import io.craton.hsm.ops.setup.files.SetupException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +26,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"%nExample:", "  ${ROOT-COMMAND-NAME} init --home cluster 192.0.2.11 192.0.2.12 192.0.2.13"})
 public final class InitCommand extends FilesCommand {
+    @SuppressWarnings("InlineFormatString") // Templates of many lines are easier to read on their own.
     private static final String STEPS = """
             Created cluster %s in %s. Remaining steps:
 
@@ -62,6 +66,7 @@ public final class InitCommand extends FilesCommand {
     void run() {
         checkHosts();
         Home home = requireHome();
+        requireOwnDirectory(home);
         Ports ports = Ports.STANDARD;
         List<Node> nodes = IntStream.range(0, hosts.size())
                 .mapToObj(i -> new Node("n" + (i + 1), hosts.get(i), ports))
@@ -85,6 +90,16 @@ public final class InitCommand extends FilesCommand {
                 program(),
                 Lifetimes.OPERATOR.toDays(),
                 Lifetimes.NODE.toDays()));
+    }
+
+    /** The directory becomes private, so it must not be one that has other uses. */
+    private static void requireOwnDirectory(Home home) {
+        List<Path> entries = SafeFiles.list(home.directory());
+        if (entries.stream().anyMatch(entry -> !entry.endsWith(".lock"))
+                && entries.stream()
+                        .noneMatch(entry -> entry.getFileName().toString().startsWith("cluster."))) {
+            throw new SetupException(home.directory() + " is not empty; specify a new directory");
+        }
     }
 
     private void checkHosts() {

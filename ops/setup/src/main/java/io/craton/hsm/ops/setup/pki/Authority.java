@@ -224,7 +224,7 @@ public final class Authority {
         return signers;
     }
 
-    /** @throws SetupException if the key is kept on another machine */
+    /** Fails if the key is kept on another machine. */
     public void requireKey() {
         if (!Files.exists(keyFile())) {
             String name = purpose == Purpose.NODES ? purpose.title() : purpose.holder();

@@ -127,7 +127,9 @@ class CommandsTest {
 
         assertThat(program.expect(1, "init", "a", "b", "c")).contains("a cluster already exists in");
         Files.delete(program.file("cluster.name"));
-        assertThat(program.expect(1, "init", "a", "b", "c")).contains("exists but cluster.name does not");
+        assertThat(program.expect(1, "init", "a", "b", "c")).contains("is not empty");
+        assertThat(program.expect(1, "home", "--module", "m", "prepare", "1"))
+                .contains("exists but cluster.name does not");
 
         assertThat(program.file("ca/ca.key")).hasContent(key);
     }
