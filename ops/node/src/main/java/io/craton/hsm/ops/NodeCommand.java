@@ -32,6 +32,10 @@ final class NodeCommand extends ConfiguredCommand {
     /** The exit code of a node that was removed from its cluster. A service manager should not restart it. */
     static final int REMOVED = 4;
 
+    /** Prints a stack trace for every peer whose name does not resolve. Held here, or it would lose its level. */
+    private static final Logger RAFT_CHANNELS =
+            Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl");
+
     @Option(names = "--check", description = "Check the configuration, report any problems and exit.")
     private boolean check;
 
@@ -49,6 +53,7 @@ final class NodeCommand extends ConfiguredCommand {
         ProcessEnvironment.requireExecutable(Path.of(System.getProperty("java.io.tmpdir", "/tmp")));
         // Limit libraries that bypass SLF4J to warnings, like all other libraries.
         Logger.getLogger("").setLevel(Level.WARNING);
+        RAFT_CHANNELS.setLevel(Level.SEVERE);
         try {
             ProcessHardening.apply();
         } catch (HardeningException e) {

@@ -86,6 +86,7 @@ public final class NodeSystem implements AutoCloseable {
                         CoordinatedShutdown.PhaseActorSystemTerminate(),
                         "cut-connections",
                         () -> cutConnectionsSoon(system));
+        QuarantineWatch.begin(system, QuarantineWatch.PATIENCE);
         ClusterJoin.begin(system, settings);
         return new NodeSystem(settings, system);
     }
