@@ -138,10 +138,12 @@ class ImageIT {
         }
     }
 
-    /** As the ServiceMonitor does it. */
+    /** As the ServiceMonitor does it: it verifies the name of the Service, but requests the pod's address. */
     private static void scrapeMetrics() {
         setup("operator-certificate", "prometheus", "--roles=viewer");
         Result metrics = curl(
+                "--header",
+                "Host: 127.0.0.1:7103",
                 "--resolve",
                 ADMIN_HOST + ":7103:127.0.0.1",
                 "--cacert",
