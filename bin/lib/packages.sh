@@ -11,7 +11,6 @@ missing_packages() {
             dpkg) command -v dpkg-deb >/dev/null || echo "dpkg dpkg-deb" ;;
             mmdebstrap) command -v mmdebstrap >/dev/null || echo "mmdebstrap mmdebstrap" ;;
             lintian) command -v lintian >/dev/null || echo "lintian lintian" ;;
-            systemd) command -v systemd-analyze >/dev/null || echo "systemd systemd-analyze" ;;
             unzip) command -v unzip >/dev/null || echo "unzip unzip" ;;
             gpg) command -v gpg >/dev/null || echo "gpg gpg" ;;
             make) command -v make >/dev/null || echo "make make" ;;

@@ -64,7 +64,7 @@ final class Change {
                     .filter(module -> file.startsWith(module + "/"))
                     .toList();
             changedModules.addAll(within);
-            product |= file.startsWith("bin/") || file.contains("/src/main/");
+            product |= file.startsWith("bin/") || file.startsWith("ops/packaging/jvm/") || file.contains("/src/main/");
             everything |= within.isEmpty() && !file.startsWith("bin/");
         }
     }

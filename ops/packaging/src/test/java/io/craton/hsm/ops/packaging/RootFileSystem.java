@@ -114,6 +114,8 @@ final class RootFileSystem implements AutoCloseable {
                         .until(() -> run("systemctl", "is-system-running", "--wait")
                                 .out()
                                 .matches("(running|degraded)\n"));
+                run("systemctl", "set-environment", "CRATON_NODE_JAVA_OPTS=" + NodeService.JAVA_OPTIONS)
+                        .succeeds();
             }
             return this;
         } catch (AssertionError | RuntimeException e) {

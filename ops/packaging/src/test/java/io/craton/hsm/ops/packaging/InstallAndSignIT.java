@@ -1,0 +1,41 @@
+package io.craton.hsm.ops.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The path from the packages to the first signature. All other tests of the packages are long tests. */
+@Tag("own-cluster")
+class InstallAndSignIT {
+    /** Without systemd, setup asks for the node to be started, and continues when it is run again. */
+    private static final int NODE_IS_NOT_RUNNING = 4;
+
+    @Test
+    void signsFromAnotherMachineThatHasOnlyTheClientPackage() throws Exception {
+        try (RootFileSystem node = RootFileSystem.named("hsm1").start();
+                RootFileSystem application =
+                        RootFileSystem.named("web").network(node.network()).start()) {
+            node.shell("! command -v java mvn gcc openssl").succeeds();
+            node.install(Packages.deb("node-deb"));
+            assertThat(node.run("stat", "-c", "%U %a", "/var/lib/craton-hsm").out())
+                    .isEqualTo("craton-hsm 700\n");
+
+            node.run("craton-hsm", "setup", "--host", "127.0.0.1").fails(NODE_IS_NOT_RUNNING);
+            NodeService service = node.service("craton-hsm").start().awaitServing();
+            node.run("craton-hsm", "setup").succeeds();
+            assertThat(service.log()).contains("integrity=OK");
+
+            String files = node.run("craton-hsm", "client-certificate", "web")
+                    .succeeds()
+                    .out()
+                    .replaceFirst("(?s).*Copy these files from (\\S+) .*", "$1");
+            application.install(Packages.deb("client-deb"));
+            node.copy(files + "/.", application, "/etc/craton-hsm");
+            assertThat(application.file("/etc/craton-hsm/client.conf"))
+                    .content()
+                    .contains("tls://127.0.0.1:7106");
+            Signing.withClientPackage(application, node).generateKey().signs();
+        }
+    }
+}
