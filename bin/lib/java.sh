@@ -59,7 +59,7 @@ admin_program() {
 setup_program() {
     find_java
     CLASSPATH=$(class_path setup) "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" \
-        "-Dcraton.installation=$repo" "-Dcraton.command=${command_name:-craton-hsm}" io.craton.hsm.ops.setup.SetupMain "$@"
+        "-Dcraton.installation=$repo" "-Dcraton.command=$command_name" io.craton.hsm.ops.setup.SetupMain "$@"
 }
 
 # Sets the array "node_command" to the command that runs a node, without its arguments.

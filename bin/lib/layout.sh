@@ -1,6 +1,9 @@
 # Where the programs are in the source tree, and how they are built when their sources are newer. Sourced by java.sh.
 # The node package has ops/packaging/node/layout.sh in its place.
 
+# What users type to run bin/craton.
+command_name=bin/craton
+
 # The last file that every build writes, so any newer source has not been built.
 class_path_file=$repo/ops/node/target/classpath
 aot_cache=$repo/ops/node/target/node.aot

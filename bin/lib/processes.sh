@@ -26,7 +26,7 @@ check_name() {
 lock_home() {
     mkdir -p "$home"
     exec 9<"$home"
-    flock -w 120 9 || die "timed out after two minutes waiting for another bin/craton to finish in $home"
+    flock -w 120 9 || die "timed out after two minutes waiting for another $command_name to finish in $home"
 }
 
 # Releases the lock while waiting, so that another bin/craton can, for example, start a node that the wait depends on.
@@ -100,7 +100,7 @@ await_serving() {
 # Shows the nodes' status, including why any of them is not serving.
 explain_failure() {
     ask_status >&2 || true
-    echo "craton: not all nodes are serving; the running nodes keep trying (see bin/craton status and bin/craton logs)" >&2
+    echo "craton: not all nodes are serving; the running nodes keep trying (see $command_name status and $command_name logs)" >&2
 }
 
 # Stops the named nodes gracefully, and kills those that do not stop in time.

@@ -5,6 +5,8 @@ readonly SERVICE_USER=craton-hsm
 readonly CONFIGURATION_DIRECTORY=/etc/craton-hsm
 readonly STARTUP_CACHES=/var/cache/craton-hsm/startup
 
+command_name="craton-hsm demo"
+
 # A start-up cache fits only the files that it was made from, so each build has its own directory.
 startup_cache=${CRATON_STARTUP_CACHE:-$STARTUP_CACHES/$(<"$repo/build-id")}
 aot_cache=$startup_cache/node.aot

@@ -28,7 +28,7 @@ final class ExitReason {
         try {
             return of(tail(log, startOffset(log)), log);
         } catch (NoSuchFileException e) {
-            return "bin/craton has not started it";
+            return "it has not been started";
         } catch (IOException e) {
             return "its log cannot be read: " + e;
         }

@@ -74,7 +74,7 @@ class ClusterHomeTest {
                 .extracting(NodeReport::reason)
                 .satisfiesExactly(
                         n1 -> assertThat(n1).startsWith(reason),
-                        n2 -> assertThat(n2).isEqualTo("bin/craton has not started it"));
+                        n2 -> assertThat(n2).isEqualTo("it has not been started"));
     }
 
     @Test

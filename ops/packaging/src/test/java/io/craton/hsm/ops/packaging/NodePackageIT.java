@@ -111,16 +111,14 @@ class NodePackageIT {
     void runsANamedInstanceAndDoesNotRestartItWithAWrongConfiguration() throws IOException {
         try (RootFileSystem system = installed()) {
             system.shell("""
-                            CRATON_HOME=/root/cluster craton-hsm demo home prepare 1
-                            cp -a /root/cluster /etc/craton-hsm/second
-                            cd /etc/craton-hsm/second
-                            mv n1/node.* . && mv n1/data /var/lib/craton-hsm/second && rm -r n1
-                            sed -i -e 's|\\.\\./||g' -e 's|\\(data-directory = \\)[^ ]*|\\1/var/lib/craton-hsm/second|' \\
-                                -e 's|"\\?\\([a-z]*\\.sock\\)"\\?|/run/craton-hsm-second/\\1|' node.conf
-                            chown -R craton-hsm: . /var/lib/craton-hsm/second
+                            craton-hsm init --home /root/cluster hsm1 192.0.2.2 192.0.2.3
+                            craton-hsm install --new-cluster --instance second /root/cluster/n1
+                            systemctl start craton-hsm@second
                             """).succeeds();
-            NodeService service = system.service("craton-hsm@second").start().awaitServing();
-            assertThat(system.run("craton-hsm", "status").succeeds().out())
+            NodeService service = system.service("craton-hsm@second");
+            assertThat(system.file("/var/lib/craton-hsm/second")).isNotEmptyDirectory();
+            // The node is not serving, because the other two do not exist.
+            assertThat(system.run("craton-hsm", "status").fails(1).out())
                     .contains("/run/craton-hsm-second/gateway.sock");
             service.stop();
             assertThat(property(system, "craton-hsm@second", "Result")).isEqualTo("success");
