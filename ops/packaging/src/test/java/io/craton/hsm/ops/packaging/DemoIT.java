@@ -15,8 +15,9 @@ class DemoIT {
     @Test
     void startsAClusterAsAnOrdinaryUserWithTheCacheFromTheInstallation() throws Exception {
         try (RootFileSystem system = RootFileSystem.named("laptop").start()) {
-            Result installation = system.run("dpkg", "--install", Packages.deb("node-deb").toString());
-            assertThat(installation.succeeds().err()).doesNotContain("start-up cache");
+            Result installation =
+                    system.run("dpkg", "--install", Packages.deb("node-deb").toString());
+            assertThat(installation.succeeds().err()).doesNotContain("was not created");
             assertThat(system.shell("cd /var/cache/craton-hsm/startup && stat -c '%U %a' */*")
                             .out())
                     .isEqualTo("root 644\nroot 644\n");

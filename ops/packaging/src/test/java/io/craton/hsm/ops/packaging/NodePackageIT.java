@@ -47,7 +47,9 @@ class NodePackageIT {
                             printf '%s\\n' "${COMPREPLY[@]}"
                             """).succeeds().out();
             assertThat(commands.lines()).contains("setup", "demo", "status").allSatisfy(command -> {
-                assertThat(system.run("craton-hsm", command, "--help").succeeds().out())
+                assertThat(system.run("craton-hsm", command, "--help")
+                                .succeeds()
+                                .out())
                         .contains("craton-hsm " + command)
                         .doesNotContain("bin/craton");
                 assertThat(manual).containsPattern("\\.TP\n\\.BI? " + command + "\\s");
@@ -67,16 +69,18 @@ class NodePackageIT {
                     .until(() -> property(system, "craton-hsm", "NRestarts").equals("1"));
             service.awaitServing();
 
-            String upgrade = system.install(Packages.deb("node-deb", "--version", "99.0.0"))
-                    .out();
-            assertThat(upgrade).containsSubsequence("Stopping craton-hsm.service", "Unpacking", "Starting craton-hsm");
+            Result upgrade = system.install(Packages.deb("node-deb", "--version", "99.0.0"));
+            assertThat(upgrade.out()).containsSubsequence("Stopping craton-hsm.service", "Unpacking");
+            assertThat(upgrade.err()).contains("Starting craton-hsm.service");
             service.awaitServing();
             signing.signs();
 
             system.run("dpkg", "--remove", "craton-hsm-node").succeeds();
             assertThat(service.isRunning()).isFalse();
             assertThat(system.file("/usr/lib/craton-hsm")).doesNotExist();
-            assertThat(system.run("dpkg", "--purge", "craton-hsm-node").succeeds().err())
+            assertThat(system.run("dpkg", "--purge", "craton-hsm-node")
+                            .succeeds()
+                            .err())
                     .contains("Keeping the keys and data");
 
             system.install(Packages.deb("node-deb"));
@@ -95,8 +99,8 @@ class NodePackageIT {
                 system.shell("install -D /dev/null %s; touch /var/lib/craton-hsm/data /etc/craton-hsm/client.conf"
                                 .formatted(CLUSTER_KEY))
                         .succeeds();
-                Result purge = system.shell("echo %s | DEBIAN_FRONTEND=teletype dpkg --purge craton-hsm-node"
-                                .formatted(answer))
+                Result purge = system.shell(
+                                "echo %s | DEBIAN_FRONTEND=teletype dpkg --purge craton-hsm-node".formatted(answer))
                         .succeeds();
                 assertThat(purge.out()).contains("Delete the keys and data of Craton HSM?");
                 assertThat(Files.exists(system.file(CLUSTER_KEY))).isEqualTo(!answer.equals("yes"));

@@ -53,7 +53,8 @@ class ReleaseFilesIT {
         ProcessBuilder builder = Packages.command(second, PARTS);
         builder.command().addAll(0, List.of("sh", "-c", "umask 077 && exec \"$@\"", "sh"));
         builder.environment().put("TZ", "Asia/Tokyo");
-        builder.environment().put("CRATON_PACKAGE_CACHE", directory.resolve("cache").toString());
+        builder.environment()
+                .put("CRATON_PACKAGE_CACHE", directory.resolve("cache").toString());
         Result.of(builder).succeeds();
         assertThat(second.resolve("SHA256SUMS")).hasSameTextualContentAs(output.resolve("SHA256SUMS"));
     }

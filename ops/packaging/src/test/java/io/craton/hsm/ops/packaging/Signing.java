@@ -18,9 +18,8 @@ record Signing(RootFileSystem system, String module, String configuration, Strin
 
     /** Uses the client package and the default configuration of {@code system}, and the PIN that setup wrote. */
     static Signing withClientPackage(RootFileSystem system, RootFileSystem firstNode) throws IOException {
-        String module = system.shell("ls /usr/lib/*/pkcs11/libcraton_hsm.so")
-                .succeeds()
-                .out();
+        String module =
+                system.shell("ls /usr/lib/*/pkcs11/libcraton_hsm.so").succeeds().out();
         return new Signing(system, module.strip(), "", firstPin(firstNode));
     }
 
