@@ -2,6 +2,8 @@ package io.craton.hsm.ops.setup.guided;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.CliException;
+import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
@@ -12,15 +14,21 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 
 /** The token in slot 0 of a new cluster. Each PIN is on disk before it is set, and no token is initialised twice. */
 final class FirstToken {
     private static final int SLOT = 0;
     private static final int PIN_BYTES = 16;
+
+    /** Deriving keys from PINs can time out on a busy machine. Fewer than the attempts after which a PIN is refused. */
+    private static final int MAX_TIMEOUTS = 3;
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Path directory;
     private final AdminApi api;
+    private int timeouts;
 
     FirstToken(Installation installation) {
         this.directory = installation.configuration().resolve("pins");
@@ -35,23 +43,41 @@ final class FirstToken {
         return directory.resolve("user.pin");
     }
 
-    void initialise(String label) {
+    /** Returns why it has to be called again; empty when it is done. */
+    Optional<String> initialise(String label) {
+        try {
+            return attempt(label);
+        } catch (SetupException e) {
+            if (e.getCause() instanceof CliException cause
+                    && cause.exitCode() == ExitCode.UNAVAILABLE
+                    && ++timeouts < MAX_TIMEOUTS) {
+                return Optional.of("the node is busy");
+            }
+            throw new SetupException(e.getMessage() + " To continue, run the same command again.", e);
+        }
+    }
+
+    private Optional<String> attempt(String label) {
+        if (api.read(AdminOperation.CLUSTER_SHOW).path("level").asInt() == 0) {
+            // A new cluster sets the highest level by itself, within seconds.
+            return Optional.of("the cluster has not enabled its features yet");
+        }
         JsonNode token = api.read(AdminOperation.TOKEN_SHOW, SLOT).path("token");
         if (token.isMissingNode()) {
-            throw new SetupException("the token in slot 0 does not answer; run the same command again to continue");
+            return Optional.of("the token in slot 0 does not answer");
         }
-        boolean initialised = token.required("initialized").asBoolean();
-        if (!initialised) {
+        if (!token.required("initialized").asBoolean()) {
             change(AdminOperation.TOKEN_INIT, Map.of("label", label, "soPin", pin(soPinFile())));
         }
         if (!token.at("/userPin/set").asBoolean() && Files.exists(soPinFile())) {
             change(AdminOperation.PIN_RESET, Map.of("soPin", pin(soPinFile()), "newPin", pin(userPinFile())));
         }
+        return Optional.empty();
     }
 
     private void change(AdminOperation operation, Map<String, ?> fields) {
         if (api.call(operation, fields, SLOT).isEmpty()) {
-            throw new SetupException(operation.id() + " needs approval; then run the same command again to continue");
+            throw new SetupException(operation.id() + " needs approval.");
         }
     }
 

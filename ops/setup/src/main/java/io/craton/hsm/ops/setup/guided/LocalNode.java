@@ -110,7 +110,7 @@ final class LocalNode {
                 .collect(Collectors.joining(", "));
         return Optional.of(
                 missing.isEmpty()
-                        ? "the node has joined all groups, and serves when it votes in each"
+                        ? "all groups have a leader; the node is catching up"
                         : "the node has not heard from a leader of " + missing);
     }
 

@@ -2,7 +2,6 @@ package io.craton.hsm.ops.setup.guided;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
@@ -122,25 +121,17 @@ public final class SetupCommand extends GuidedCommand {
     }
 
     private void finish(Installation installation, LocalNode node) throws InterruptedException {
-        AdminApi api = AdminApi.asClusterAdmin(installation);
         Retry retry = new Retry(options.timeout(), this::progress);
         retry.until(Retry.LOCAL, node::untilServing);
-        retry.until(Retry.LOCAL, () -> untilLevelIsSet(api));
         progress("Initialising the token in slot 0...");
         FirstToken token = new FirstToken(installation);
-        token.initialise(label == null ? SafeFiles.readText(unfinished(installation)) : label);
-        saveAdminSettings(api);
+        String chosen = label == null ? SafeFiles.readText(unfinished(installation)) : label;
+        retry.until(Retry.REMOTE, () -> token.initialise(chosen));
+        saveAdminSettings(AdminApi.asClusterAdmin(installation));
         NodeConf conf = installation.conf().orElseThrow();
         print(Summary.ofSetup(installation, conf, token));
         SafeFiles.delete(unfinished(installation));
         invite(installation, conf.self());
-    }
-
-    /** A new cluster sets the highest level by itself, within seconds. Until then it refuses newer features. */
-    private static Optional<String> untilLevelIsSet(AdminApi api) {
-        return api.read(AdminOperation.CLUSTER_SHOW).path("level").asInt() > 0
-                ? Optional.empty()
-                : Optional.of("the cluster has not enabled its features yet");
     }
 
     private void saveAdminSettings(AdminApi api) {

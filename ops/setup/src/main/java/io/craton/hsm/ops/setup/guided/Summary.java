@@ -30,7 +30,7 @@ final class Summary {
               1. Add two more nodes. A single node has the only copy of your keys.
               2. Copy the cluster key to a safe place, apart from your backups. No backup can be restored without it:
                  %s
-              3. Move the SO PIN to a safe place.
+              3. Move the SO PIN and %s to a safe place.
               4. Give the operators their certificates and keys from %s.
               5. When all nodes have joined, move the keys of the CAs offline:
                  %s
@@ -51,6 +51,7 @@ final class Summary {
                 "/usr/lib/" + System.getProperty("os.arch").replace("amd64", "x86_64")
                         + "-linux-gnu/pkcs11/libcraton_hsm.so",
                 Files.exists(key) ? key : "sudo systemd-creds decrypt --name=cluster.key " + credential + " FILE",
+                installation.data().resolve("break-glass.password"),
                 installation.directory(Purpose.OPERATORS),
                 installation.secrets() + "/{cluster/ca,operators/operators,applications/applications}.key",
                 Lifetimes.OPERATOR.toDays(),

@@ -102,6 +102,35 @@ class JoinTest {
     }
 
     @Test
+    void anotherNodeWithCopyOfTheCasTakesOverFromTheFirst() throws IOException {
+        JoinToken token = cluster.token();
+        assertThat(cluster.install("a", token, HOST)).isEmpty();
+        assertThat(cluster.joiner("a", token).add()).isEmpty();
+        Installation second = cluster.machine("a");
+        Files.move(cluster.first.secrets(), second.secrets());
+
+        JoinToken next = new JoinTokens(second, cluster, cluster::now).create(Duration.ofHours(1));
+        cluster.server.close();
+        cluster.server = new JoinServer(second, JoinFixture.ANY_PORT, cluster, cluster::now, cluster.log::add);
+
+        assertRefused(() -> cluster.install("b", next, "192.0.2.11"), "belongs to the member n1");
+        assertThat(cluster.install("b", next, "192.0.2.13")).isEmpty();
+        assertThat(cluster.machine("b").conf().orElseThrow().members())
+                .extracting(Member::name)
+                .containsExactly("n1", "n2", "n3");
+    }
+
+    @Test
+    void listenerDoesNotStartWithoutTheCredentialOfTheNode() throws IOException {
+        Files.writeString(
+                NodeFile.CONFIGURATION.in(cluster.first.configuration()),
+                cluster.first.conf().orElseThrow().withKeyCredential("cluster.key").text());
+
+        assertThat(cluster.state(cluster.token())).isEqualTo("unused");
+        assertRefused(cluster::restartListener, "the same credential");
+    }
+
+    @Test
     void secretIsNeitherStoredNorLogged() throws IOException {
         JoinToken token = cluster.token();
         assertThat(cluster.install("a", token, HOST)).isEmpty();
