@@ -24,6 +24,8 @@ public final class OperatorClient {
     }
 
     /**
+     * Calls an operation once.
+     *
      * @param fields of the request: strings, integers, and secrets as {@code char[]}
      * @return the response; empty if the change now waits for approval
      */

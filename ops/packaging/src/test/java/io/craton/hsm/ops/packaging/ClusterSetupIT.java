@@ -3,8 +3,8 @@ package io.craton.hsm.ops.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.feature.BuildLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -114,7 +114,9 @@ class ClusterSetupIT {
         first.shell("""
                         echo 'approvals.node.add = 1' >>/etc/craton-hsm/node.conf
                         craton-hsm operator-certificate --roles approver,cluster-admin bob
-                        """ + find("(?s)(sudo tee -a /etc/craton-hsm/node.conf.*?)```", page).replace("sudo ", ""))
+                        """
+                        + find("(?s)(sudo tee -a /etc/craton-hsm/node.conf.*?)```", page)
+                                .replace("sudo ", ""))
                 .succeeds();
         first.service("craton-hsm").awaitServing();
 
@@ -127,12 +129,14 @@ class ClusterSetupIT {
     }
 
     private static void joinWithApproval(RootFileSystem first, RootFileSystem third, String token) {
-        String request = find("approval approve (\\w+)", join(third, token, "--timeout", "5").fails(1).err());
+        String request = find(
+                "approval approve (\\w+)",
+                join(third, token, "--timeout", "5").fails(1).err());
         third.shell("test ! -e /etc/craton-hsm/key/cluster.key").succeeds();
 
         String bob = "/etc/craton-hsm/ca/operators/bob";
-        Result approval = first.shell("craton-admin --certificate %s.pem --private-key %1$s.key approval approve %s"
-                .formatted(bob, request));
+        Result approval = first.shell(
+                "craton-admin --certificate %s.pem --private-key %1$s.key approval approve %s".formatted(bob, request));
         assertThat(shown(approval)).contains("cannot connect to n3");
 
         assertThat(shown(third.shell("echo " + token + " | craton-hsm join " + FIRST)
@@ -153,7 +157,8 @@ class ClusterSetupIT {
         eventually(() -> Files.exists(first.file("/run/craton-hsm/status.sock")));
         assertThat(first.run("craton-hsm", "setup", "--host", FIRST).fails(1).err())
                 .contains("cannot be changed");
-        String id = find("craton1-(\\w+)-", shown(first.run("craton-hsm", "setup").succeeds()));
+        String id =
+                find("craton1-(\\w+)-", shown(first.run("craton-hsm", "setup").succeeds()));
 
         assertThat(first.shell(TOOL + "--list-slots").succeeds().out()).contains("web");
         String connect = "exec 3<>/dev/tcp/" + FIRST + "/7109";
@@ -187,6 +192,8 @@ class ClusterSetupIT {
     }
 
     private static void eventually(Callable<Boolean> condition) {
-        await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2)).until(condition);
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(condition);
     }
 }

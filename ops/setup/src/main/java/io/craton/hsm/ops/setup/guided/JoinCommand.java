@@ -16,6 +16,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +121,9 @@ public final class JoinCommand extends GuidedCommand {
 
     /** Everything that can be checked here is checked before the token is used. */
     private void install(Installation installation, Joiner joiner, InetAddress address) throws InterruptedException {
+        if (Files.exists(installation.secrets())) {
+            throw new SetupException(installation.secrets() + " contains the CAs of a cluster; move it away to join");
+        }
         Addresses addresses = Addresses.ofThisMachine();
         String host =
                 options.host().map(addresses::check).orElseGet(() -> addresses.choose(Addresses.sourceFor(address)));

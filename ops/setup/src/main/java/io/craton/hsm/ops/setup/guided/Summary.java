@@ -10,6 +10,7 @@ import java.nio.file.Path;
 
 /** What {@code setup} and {@code join} print when they are done. */
 final class Summary {
+    @SuppressWarnings("InlineFormatString") // Too long for a method.
     private static final String SETUP = """
 
             Node %s of the cluster %s is serving at %s.

@@ -14,8 +14,8 @@ import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Purpose;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,11 @@ public final class AdminApi implements ClusterApi {
         Path key = certificate.resolveSibling(operator + ".key");
         if (!Files.exists(certificate)
                 || !Files.exists(key)
-                || PemFiles.certificates(certificate).getFirst().getNotAfter().before(new Date())) {
+                || PemFiles.certificates(certificate)
+                        .getFirst()
+                        .getNotAfter()
+                        .toInstant()
+                        .isBefore(Instant.now())) {
             throw new SetupException("the certificate " + certificate
                     + " or its key is missing or has expired; run \"craton-hsm operator-certificate " + operator
                     + "\"");

@@ -7,6 +7,8 @@ import java.util.List;
 /** What a join needs from the running cluster. Every method throws a {@link SetupException} if its request fails. */
 public interface ClusterApi {
     /**
+     * The nodes of the cluster.
+     *
      * @param changing those of the {@code names} that are still being added or removed
      * @param level the cluster's feature level
      */

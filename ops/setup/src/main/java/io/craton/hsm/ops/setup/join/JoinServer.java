@@ -5,7 +5,6 @@ import io.craton.hsm.ops.setup.cluster.Installation;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Answers joining machines for as long as a token is open. */
@@ -16,8 +15,8 @@ public final class JoinServer implements AutoCloseable {
 
     private final Installation installation;
     private final InstantSource clock;
-    private final AtomicReference<ListenerCertificate> certificate;
     private final JoinListener listener;
+    private volatile ListenerCertificate certificate;
 
     /** @param log receives one line for each event */
     public JoinServer(
@@ -27,13 +26,12 @@ public final class JoinServer implements AutoCloseable {
             InstantSource clock,
             Consumer<String> log) {
         var _ = JoinService.clusterKey(installation);
-        AtomicReference<ListenerCertificate> current = new AtomicReference<>(ListenerCertificate.issue(installation));
         this.installation = installation;
         this.clock = clock;
-        this.certificate = current;
+        this.certificate = ListenerCertificate.issue(installation);
         this.listener = new JoinListener(
                 address,
-                () -> current.get().context(),
+                () -> certificate.context(),
                 new JoinService(installation, api, clock, log)::handle,
                 JoinListener.TIMEOUT);
     }
@@ -45,8 +43,8 @@ public final class JoinServer implements AutoCloseable {
     /** Returns when no token is open any more. The port is then closed. */
     public void run() throws InterruptedException {
         while (!stopIfIdle()) {
-            if (!certificate.get().isCurrent(installation)) {
-                certificate.set(ListenerCertificate.issue(installation));
+            if (!certificate.isCurrent(installation)) {
+                certificate = ListenerCertificate.issue(installation);
             }
             Thread.sleep(POLL_INTERVAL);
         }

@@ -32,7 +32,7 @@ public record JoinToken(String id, String secret, String pin) {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** @throws SetupException if the text is not a token; the message does not quote it */
+    /** Reads the {@link #text} of a token. The message of the {@link SetupException} does not quote it. */
     public static JoinToken parse(String text) {
         Matcher parts = FORMAT.matcher(text.strip());
         if (!parts.matches()) {

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.setup.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.feature.BuildLevel;
+import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
@@ -46,7 +47,7 @@ public final class Joiner {
         this.installation = installation;
         this.client = new JoinClient(listener, token);
         this.token = token;
-        if (!isUnfinished(installation)) {
+        if (!Files.exists(keyFile(installation))) {
             KeyPair created = Pem.newKeyPair();
             Base64.Encoder base64 = Base64.getEncoder();
             SafeFiles.directory(installation.configuration(), Access.PUBLIC);
@@ -59,8 +60,13 @@ public final class Joiner {
         this.keys = readKeys(keyFile(installation));
     }
 
+    /** Whether the configured node comes from a join that has not finished. A refused join also leaves its key. */
     public static boolean isUnfinished(Installation installation) {
-        return Files.exists(keyFile(installation));
+        Path certificate = NodeFile.CERTIFICATE.in(installation.configuration());
+        return Files.exists(keyFile(installation))
+                && readKeys(keyFile(installation))
+                        .getPublic()
+                        .equals(PemFiles.certificates(certificate).getFirst().getPublicKey());
     }
 
     private static Path keyFile(Installation installation) {

@@ -124,7 +124,11 @@ class JoinTest {
     void listenerDoesNotStartWithoutTheCredentialOfTheNode() throws IOException {
         Files.writeString(
                 NodeFile.CONFIGURATION.in(cluster.first.configuration()),
-                cluster.first.conf().orElseThrow().withKeyCredential("cluster.key").text());
+                cluster.first
+                        .conf()
+                        .orElseThrow()
+                        .withKeyCredential("cluster.key")
+                        .text());
 
         assertThat(cluster.state(cluster.token())).isEqualTo("unused");
         assertRefused(cluster::restartListener, "the same credential");
@@ -218,6 +222,7 @@ class JoinTest {
 
         assertThat(cluster.install("a", token, HOST)).isEmpty();
         assertThat(certificatesOf("n2")).hasSize(1);
+        assertThat(Joiner.isUnfinished(cluster.machine("a"))).isTrue();
         cluster.elapsed = JoinService.TIME_TO_FINISH;
         assertRefused(() -> cluster.joiner("a", token).add(), "expired");
     }
