@@ -144,7 +144,7 @@ public final class AdminCli {
             }
         });
         if (all) {
-            line.addSubcommand(COMPLETION, new GenerateCompletion());
+            line.addSubcommand(new CommandLine(new GenerateCompletion()).setCommandName(COMPLETION));
         }
         return line.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {
             command.getErr().println("craton-admin: " + messageOf(failure));

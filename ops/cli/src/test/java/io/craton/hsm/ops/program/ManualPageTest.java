@@ -26,6 +26,9 @@ class ManualPageTest {
                 assertThat(text).contains("\\fB" + option.longestName() + "\\fR");
             }
         }
+        command.subcommands()
+                .forEach((typed, subcommand) ->
+                        assertThat(subcommand.getCommandName()).isEqualTo(typed));
         ManualPage.subcommands(command).forEach(ManualPageTest::check);
     }
 
