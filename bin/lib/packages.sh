@@ -9,6 +9,8 @@ missing_packages() {
             maven) command -v mvn >/dev/null || echo "maven mvn" ;;
             gcc) command -v gcc >/dev/null || echo "gcc gcc" ;;
             dpkg) command -v dpkg-deb >/dev/null || echo "dpkg dpkg-deb" ;;
+            podman) command -v podman >/dev/null || echo "podman podman" ;;
+            runc) PATH=$PATH:/usr/sbin command -v runc >/dev/null || echo "runc runc" ;;
             mmdebstrap) command -v mmdebstrap >/dev/null || echo "mmdebstrap mmdebstrap" ;;
             lintian) command -v lintian >/dev/null || echo "lintian lintian" ;;
             unzip) command -v unzip >/dev/null || echo "unzip unzip" ;;

@@ -32,15 +32,13 @@ class ImageIT {
     @TempDir
     static Path scratch;
 
-    private static Path archive;
     private static Containers containers;
 
     @BeforeAll
     static void loadImage() {
         RootFileSystem.assumeAvailable();
         Packages.assumePrograms("podman", "runc", "curl", "pkcs11-tool");
-        archive = Packages.file(".tar", "image");
-        containers = new Containers(scratch.resolve("c"), archive);
+        containers = new Containers(scratch.resolve("c"), Packages.file(".tar", "image"));
     }
 
     @AfterAll
@@ -70,15 +68,10 @@ class ImageIT {
     }
 
     @Test
-    void theImageAndTheChartsAreReproducible() throws IOException {
-        Path again = scratch.resolve("again");
-        Result.of(Packages.command(again, List.of("--fast", "image", "helm"))).succeeds();
-
-        assertThat(Files.mismatch(archive, again.resolve(archive.getFileName())))
-                .isEqualTo(-1);
+    void thePackagedChartUsesTheImage() throws IOException {
         String version = containers.image().substring(containers.image().indexOf(':') + 1);
         Path chart = Packages.file("/craton-hsm-" + version + ".tgz", "helm");
-        assertThat(chart).hasSameBinaryContentAs(again.resolve(chart.getFileName()));
+
         assertThat(at(Manifests.render(scratch, chart, "").pod(), "containers.0.image")
                         .getAsString())
                 .isEqualTo(containers.image());

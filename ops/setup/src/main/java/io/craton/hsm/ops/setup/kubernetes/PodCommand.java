@@ -6,6 +6,7 @@ import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.kubernetes.Bootstrap.State;
+import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -144,7 +145,8 @@ public final class PodCommand {
 
     @Command(name = "read", description = "Write a file, such as a backup, to standard output.")
     void read(@Parameters(paramLabel = "FILE") Path file) throws IOException {
-        if (System.console() != null && System.console().isTerminal()) {
+        Console console = System.console();
+        if (console != null && console.isTerminal()) {
             throw new SetupException("a terminal would display and damage the file; do not use the option --tty");
         }
         Files.copy(existing(file), System.out);
