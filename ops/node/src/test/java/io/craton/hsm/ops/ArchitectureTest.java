@@ -26,6 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchitectureTest {
     private static final String ROOT = "io.craton.hsm.";
 
+    /** A program of its own, which has no crypto module. No other module may use it. */
+    private static final String SETUP_PROGRAM = ROOT + "ops.setup..";
+
     private static final String[] FRAMEWORKS_AND_FILES = {
         "org.apache.pekko..",
         "org.apache.ratis..",
@@ -107,7 +110,8 @@ class ArchitectureTest {
             ADMIN);
 
     static List<Module> modules() {
-        return List.of(CORE, RAFT, CRYPTO, ACTORS, GATEWAY, AUTH, AUDIT, CLI, CLUSTER, ADMIN, CERTIFICATION, SETUP, NODE);
+        return List.of(
+                CORE, RAFT, CRYPTO, ACTORS, GATEWAY, AUTH, AUDIT, CLI, CLUSTER, ADMIN, CERTIFICATION, SETUP, NODE);
     }
 
     private static JavaClasses classes;
@@ -192,10 +196,24 @@ class ArchitectureTest {
     @Test
     void keepsProvidersBehindTheCryptoModule() {
         noClasses()
-                .that(not(resideInAPackage(ROOT + "crypto..")))
+                .that(not(resideInAnyPackage(ROOT + "crypto..", SETUP_PROGRAM)))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("com.amazon..", "org.bouncycastle.."))
                 .allowEmptyShould(true)
+                .check(classes);
+    }
+
+    /** It uses Bouncy Castle to encode certificates, and the JDK for keys and signatures. */
+    @Test
+    void keepsProvidersOutOfTheSetupProgram() {
+        String[] encoders = Stream.of("asn1", "cert", "operator", "util")
+                .map(each -> "org.bouncycastle." + each + "..")
+                .toArray(String[]::new);
+        noClasses()
+                .that(resideInAPackage(SETUP_PROGRAM))
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("com.amazon..", "org.bouncycastle..").and(not(resideInAnyPackage(encoders))))
                 .check(classes);
     }
 
@@ -222,7 +240,7 @@ class ArchitectureTest {
     @Test
     void keepsTheMakingOfRandomBytesInTheCryptoModule() {
         noClasses()
-                .that(not(resideInAPackage(ROOT + "crypto.random..")))
+                .that(not(resideInAnyPackage(ROOT + "crypto.random..", SETUP_PROGRAM)))
                 .should()
                 .callCodeUnitWhere(describe(
                         "a SecureRandom is made",
