@@ -100,7 +100,7 @@ class GuidesIT {
     }
 
     @Test
-    void opensshLogsInWithACertifiedKeyOfTheToken() throws IOException {
+    void opensshLogsInWithACertifiedKeyOfTheToken() throws IOException, InterruptedException {
         needs("ssh-agent", "sshd");
         needsRoot();
         Path installed = host.copy("/etc/ssh");
@@ -112,10 +112,11 @@ class GuidesIT {
                 UserKnownHostsFile /dev/null
                 """.formatted(installed));
         host.run("chmod 700 ask; mkdir -p /run/sshd");
-        startServer("ssh-agent -D -P " + root + "/* -a " + root + "/agent");
+        ProgramHost packaged = host.withRealPaths();
+        packaged.start("ssh-agent", "-D", "-a", root + "/agent");
         Awaitility.await().atMost(PATIENCE).until(() -> Files.exists(root.resolve("agent")));
 
-        Guide guide = guide("openssh.md").with("ssh -o", "ssh -F ssh_config -o");
+        Guide guide = packaged.guide("openssh.md").with("ssh -o", "ssh -F ssh_config -o");
         assertThat(guide.follow("Log in with a key of the token")).contains("ecdsa-sha2-nistp256");
         guide.follow("Certify keys of users");
         assertThat(guide.follow(CHECK)).contains("logged in");
@@ -170,8 +171,8 @@ class GuidesIT {
 
     @Test
     @Tag("long")
-    void gnutlsServesTls() throws IOException {
-        Guide guide = guide("gnutls.md").with("5556", FreePorts.take());
+    void gnutlsServesTls() throws IOException, InterruptedException {
+        Guide guide = host.withRealPaths().guide("gnutls.md").with("5556", FreePorts.take());
         guide.follow(SET_UP);
         guide.start("Serve TLS");
         awaitCheck(guide, "Handshake was completed");
@@ -219,7 +220,7 @@ class GuidesIT {
 
     @Test
     @Tag("long")
-    void powerdnsSignsAnswers() throws IOException {
+    void powerdnsSignsAnswers() throws IOException, InterruptedException {
         needs("pdns_server", "kdig");
         needsRoot();
         int port = FreePorts.take();
@@ -230,11 +231,13 @@ class GuidesIT {
                 Path.of(configuration, "named.conf"),
                 "zone \"example.org\" { type master; file \"" + root + "/var/lib/powerdns/example.org.zone\"; };\n",
                 StandardOpenOption.APPEND);
-        Guide guide = guide("powerdns.md")
+        ProgramHost packaged = host.withRealPaths();
+        Guide guide = packaged.guide("powerdns.md")
                 .with("-- pdnsutil", "-- pdnsutil --config-dir=" + configuration)
                 .with("@127.0.0.1", "@127.0.0.1 -p " + port);
         assertThat(guide.follow(SET_UP)).contains("DS = example.org.");
-        startServer("runuser -u pdns -- /usr/sbin/pdns_server --guardian=no --daemon=no --disable-syslog --write-pid=no"
+        packaged.start("sh", "-c", "exec runuser -u pdns -- /usr/sbin/pdns_server --guardian=no --daemon=no"
+                + " --disable-syslog --write-pid=no"
                 + " --config-dir=" + configuration + " --socket-dir=" + root + "/run/pdns"
                 + " --local-address=127.0.0.1 --local-port=" + port);
         awaitCheck(guide, "RRSIG");
@@ -294,6 +297,39 @@ class GuidesIT {
     private static void startVpn(List<Integer> ports, String options) throws IOException {
         startServer("/usr/sbin/openvpn --dev null --ca vpn-ca.pem --remote 127.0.0.1 --lport " + ports.getFirst()
                 + " --rport " + ports.getLast() + " " + options);
+    }
+
+    @Test
+    @Tag("long")
+    void wpaSupplicantLogsInToANetwork() throws IOException, InterruptedException {
+        needs("wpa_supplicant", "hostapd");
+        needsRoot();
+        ProgramHost packaged = host.withRealPaths();
+        Guide guide = packaged.guide("wpa_supplicant.md");
+        guide.follow("Make a key and a request");
+        host.run("""
+                new="openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
+                sign="openssl x509 -req -days 2 -CA network-ca.pem -CAkey network-ca.key"
+                $new -x509 -keyout network-ca.key -out network-ca.pem -subj /CN=authority
+                $new -keyout radius.key -subj /CN=radius.example.org | $sign -out radius.pem
+                $sign -in network.csr -out network.pem
+                echo '* TLS' >eap.users
+                printf '%s\\n' interface=switch driver=wired ieee8021x=1 eap_server=1 eap_user_file=eap.users \\
+                    ca_cert=network-ca.pem server_cert=radius.pem private_key=radius.key >hostapd.conf
+                mkdir -p etc/wpa_supplicant run
+                """);
+        guide.follow(SET_UP);
+        // The network has only the two ends of a cable, so the module uses the nodes' Unix sockets.
+        packaged.start("unshare", "--net", "sh", "-ec", """
+                ip link add eth0 type veth peer name switch
+                ip link set eth0 up
+                ip link set switch up
+                hostapd hostapd.conf &
+                export CRATON_HSM_CONFIG=$0
+                exec wpa_supplicant -c etc/wpa_supplicant/wpa_supplicant-wired-eth0.conf -Dwired -ieth0
+                """, cluster.home().resolve("client.conf").toString());
+        awaitCheck(guide, "suppPortStatus=Authorized");
+        assertThat(guide.follow(CHECK)).contains("EAP state=SUCCESS", "selectedMethod=13 (EAP-TLS)");
     }
 
     @Test

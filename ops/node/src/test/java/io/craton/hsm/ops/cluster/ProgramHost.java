@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.craton.hsm.core.Repository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Simulates an application's machine, with its configuration files under a test directory. */
@@ -25,22 +28,33 @@ final class ProgramHost {
     /** Time for commands to exit after their deadline. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
+    /** Directories of the package {@code craton-hsm-client}. */
+    private static final String MODULES = "/usr/lib/x86_64-linux-gnu/pkcs11";
+
+    private static final String REGISTRY = "/usr/share/p11-kit/modules";
+    private static final String JAVA_CONFIGURATION = "/usr/lib/x86_64-linux-gnu/craton-hsm";
+
     /** Paths that are redirected to {@link #root}. */
-    private static final Pattern MOVED =
-            Pattern.compile("(?<![\\w./])/(?=usr/local/lib\\b|(?:etc|run|var)/)(?!etc/(?:ssl/|mime\\.types))");
+    private static final Pattern MOVED = Pattern.compile("(?<![\\w./])(?=" + JAVA_CONFIGURATION
+            + "/|/(?:etc|run|var)/)(?!/etc/(?:ssl/|mime\\.types))");
 
     private final TestCluster cluster;
     private final Path root;
-    private final List<Process> servers = new ArrayList<>();
+    private final List<Process> servers;
 
-    private ProgramHost(TestCluster cluster, Path root) {
+    /** Precedes every command. Empty unless the package's files are mounted at their real paths. */
+    private final List<String> namespace;
+
+    private ProgramHost(TestCluster cluster, Path root, List<Process> servers, List<String> namespace) {
         this.cluster = cluster;
         this.root = root;
+        this.servers = servers;
+        this.namespace = namespace;
     }
 
     /** Creates a host with the module and its files installed as {@code docs/integrate} expects. */
     static ProgramHost prepared(TestCluster cluster, Path root, String application) throws IOException {
-        ProgramHost host = new ProgramHost(cluster, root);
+        ProgramHost host = new ProgramHost(cluster, root, new ArrayList<>(), List.of());
         // Must be accessible to the programs' user accounts.
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createDirectory(root.resolve("etc"));
@@ -48,9 +62,43 @@ final class ProgramHost {
         // NSS and OpenSSH open sessions and try the PIN on every token that they see.
         cluster.craton("client-certificate", "--slots", String.valueOf(cluster.slot()), application);
         Path client = cluster.home().resolve("applications").resolve(application);
-        host.run("cp " + client + "/* " + cluster.pinFile() + " " + cluster.module() + " .");
+        host.run("cp " + client + "/* " + cluster.pinFile() + " .");
+        host.installClientPackage();
         assertThat(host.guide("README.md").follow("Before you begin")).contains(cluster.token());
         return host;
+    }
+
+    /** Puts the files of the package below {@link #root}. ClientPackageIT tests the package itself. */
+    private void installClientPackage() {
+        Path sources = Repository.resolve("ops/packaging/client");
+        run("""
+                install -d -m 755 etc/craton-hsm .%1$s .%2$s .%3$s
+                install -m 644 %4$s .%1$s
+                install -m 644 %5$s/craton-hsm.module .%2$s
+                sed "s|@MODULE@|$PWD%1$s/libcraton_hsm.so|" %5$s/java.conf >.%3$s/java.conf
+                """.formatted(MODULES, REGISTRY, JAVA_CONFIGURATION, cluster.module(), sources));
+    }
+
+    /**
+     * The same host for programs that accept the module only at its real path, or find it through p11-kit. Each
+     * command runs in a mount namespace of its own. Skips the test if that is not possible.
+     */
+    ProgramHost withRealPaths() throws IOException, InterruptedException {
+        String mounts = Stream.of(MODULES, REGISTRY)
+                .map(directory -> "mount --bind " + root + directory + " " + directory + "; ")
+                .collect(Collectors.joining());
+        String option = System.getProperty("user.name").equals("root") ? "--mount" : "-rm";
+        ProgramHost host = new ProgramHost(
+                cluster, root, servers, List.of("unshare", option, "sh", "-ec", mounts + "exec \"$@\"", "sh"));
+        Process trial = host.start("true");
+        assumeTrue(
+                trial.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS) && trial.exitValue() == 0,
+                "cannot mount the module at " + MODULES + " in a private namespace");
+        return host;
+    }
+
+    private String[] inNamespace(String... command) {
+        return Stream.concat(namespace.stream(), Stream.of(command)).toArray(String[]::new);
     }
 
     Guide guide(String page) throws IOException {
@@ -64,7 +112,8 @@ final class ProgramHost {
     /** Adapts the text of a document or configuration to this host. */
     String place(String text) {
         return MOVED.matcher(text)
-                .replaceAll(Matcher.quoteReplacement(root + "/"))
+                .replaceAll(Matcher.quoteReplacement(root.toString()))
+                .replace(MODULES, namespace.isEmpty() ? root + MODULES : MODULES)
                 .replace(TestCluster.TOKEN, cluster.token());
     }
 
@@ -96,15 +145,7 @@ final class ProgramHost {
         return cluster.run(
                 environment(),
                 deadline.plus(GRACE),
-                "setsid",
-                "-w",
-                "timeout",
-                "-k",
-                "1",
-                seconds,
-                "bash",
-                "-euc",
-                script);
+                inNamespace("setsid", "-w", "timeout", "-k", "1", seconds, "bash", "-euc", script));
     }
 
     /** Starts a server that runs in the foreground, until {@link #stop}. */
@@ -126,7 +167,7 @@ final class ProgramHost {
 
     private Process start(Map<String, String> more, String... command) throws IOException {
         ProcessBuilder builder =
-                new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+                new ProcessBuilder(inNamespace(command)).directory(root.toFile()).redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().putAll(environment());
         builder.environment().putAll(more);
