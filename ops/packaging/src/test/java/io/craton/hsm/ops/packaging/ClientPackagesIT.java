@@ -1,0 +1,212 @@
+package io.craton.hsm.ops.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.craton.hsm.core.Repository;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The packages and tarballs of the client, on each platform, with a node that they reach over TLS. */
+@Tag("long")
+@Tag("own-cluster")
+class ClientPackagesIT {
+    private static final String MODULE = "/usr/lib/x86_64-linux-gnu/pkcs11/libcraton_hsm.so";
+    private static final String ARM64_ROOT = "/usr/aarch64-linux-gnu";
+
+    @TempDir
+    static Path cluster;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void startNode() {
+        assumeTrue(System.getProperty("os.arch").equals("amd64"), "the other platforms are built on amd64");
+        craton("up", "--nodes", "1").succeeds();
+        craton("client-certificate", "www").succeeds();
+    }
+
+    @AfterAll
+    static void stopNode() {
+        craton("down");
+    }
+
+    private static Result craton(String... arguments) {
+        ProcessBuilder builder = new ProcessBuilder(Repository.resolve("bin/craton").toString());
+        builder.command().addAll(List.of(arguments));
+        builder.environment().put("CRATON_HOME", cluster.toString());
+        builder.environment().put("CRATON_NO_BUILD", "1");
+        return Result.of(builder);
+    }
+
+    private static RootFileSystem.Builder workstation() {
+        return RootFileSystem.named("workstation").with("curl", "gnutls-bin", "openssh-client", "p11-kit");
+    }
+
+    @Test
+    void doesNotDisturbOtherProgramsUntilItIsConfigured() {
+        List<String> commands = List.of(
+                "p11tool --list-tokens",
+                "p11tool --list-all-certs pkcs11:token=other",
+                "curl -sS file:///etc/hostname",
+                "ssh -G example.org");
+        try (RootFileSystem system = workstation().start()) {
+            List<Result> before = commands.stream().map(system::shell).toList();
+            system.install(Packages.deb("client-deb"));
+
+            assertThat(commands.stream().map(system::shell)).isEqualTo(before);
+            Result modules = system.run("p11-kit", "list-modules").succeeds();
+            assertThat(modules.out()).contains("Craton HSM (not configured)");
+            assertThat(modules.err()).isEmpty();
+        }
+    }
+
+    @Test
+    void checksItsIntegrityAndItsConfigurationOnceThereIsOne() {
+        try (RootFileSystem system = workstation().start()) {
+            system.install(Packages.deb("client-deb"));
+            system.shell("echo >>" + MODULE).succeeds();
+            assertThat(system.run("p11-kit", "list-modules").err()).isEmpty();
+
+            system.shell("echo wrong = 1 >/etc/craton-hsm/client.conf").succeeds();
+            assertThat(system.run("p11-kit", "list-modules").err())
+                    .contains("client.conf:1: unknown key", "does not match its .hmac file");
+        }
+    }
+
+    @Test
+    void p11KitAndSshAgentUseItWithoutSetup() {
+        Path network = Path.of("/proc", String.valueOf(ProcessHandle.current().pid()), "ns/net");
+        try (RootFileSystem system = workstation().network(network).start()) {
+            system.install(Packages.deb("client-deb"));
+            Result.of("sh", "-c", "cp $0/applications/www/* $0/user.pin $1", cluster.toString(),
+                            system.file("/etc/craton-hsm").toString())
+                    .succeeds();
+            assertThat(system.run("p11tool", "--list-tokens").succeeds().out()).contains("Label: craton-demo");
+
+            Result agent = system.shell("""
+                    module=%s
+                    cd /tmp
+                    GNUTLS_PIN=$(cat /etc/craton-hsm/user.pin) p11tool --login --generate-privkey ecdsa \\
+                        --curve secp256r1 --label ssh --id 01 pkcs11:token=craton-demo
+                    printf '#!/bin/sh\\ncat /etc/craton-hsm/user.pin\\n' >ask
+                    chmod 700 ask
+                    export SSH_ASKPASS=/tmp/ask SSH_ASKPASS_REQUIRE=force
+                    eval "$(ssh-agent)"
+                    cp $module /opt
+                    ssh-add -s /opt/libcraton_hsm.so || echo refused elsewhere
+                    ssh-add -s $module
+                    ssh-add -L >key.pub
+                    ssh-add -T key.pub
+                    """.formatted(MODULE));
+            assertThat(agent.succeeds().out()).contains("refused elsewhere", "Card added: " + MODULE);
+        }
+    }
+
+    @Test
+    void bothArchitecturesCanBeInstalledTogetherAndRemoved() {
+        assumeArm64();
+        try (RootFileSystem system = workstation().start()) {
+            system.install(Packages.deb("client-deb"));
+            // The system has no C library for arm64.
+            system.shell("dpkg --add-architecture arm64; dpkg --force-depends --install " + Packages.deb("client-arm64"))
+                    .succeeds();
+            assertThat(system.file(MODULE)).exists();
+            assertThat(system.file(MODULE.replace("x86_64", "aarch64"))).exists();
+
+            system.shell("""
+                            touch /etc/craton-hsm/client.key
+                            dpkg --purge craton-hsm-client:amd64 craton-hsm-client:arm64
+                            """)
+                    .succeeds();
+            assertThat(system.shell("find /etc /usr -ipath '*craton*' ! -type d").out())
+                    .isEqualTo("/etc/craton-hsm/client.key\n");
+        }
+    }
+
+    @Test
+    void theTarballForGlibcSigns() {
+        Path module = unpack("client-tarball");
+        signs(module, "gcc");
+        needsGlibcAsDocumented(module);
+    }
+
+    @Test
+    void theTarballForArm64Signs() {
+        assumeArm64();
+        Packages.assumePrograms("qemu-aarch64-static");
+        Path module = unpack("client-arm64");
+        signs(module, "aarch64-linux-gnu-gcc", "qemu-aarch64-static", "-L", ARM64_ROOT);
+        needsGlibcAsDocumented(module);
+    }
+
+    @Test
+    void theTarballForMuslSigns() {
+        assumeMusl();
+        Path module = unpack("client-musl");
+        signs(module, "musl-gcc");
+        assertThat(Result.of("readelf", "--dynamic", "--version-info", module.toString()).succeeds().out())
+                .containsOnlyOnce("(NEEDED)")
+                .contains("[libc.so]")
+                .doesNotContain("GLIBC");
+    }
+
+    @Test
+    void theBuildsForOtherPlatformsAreReproducible() {
+        assumeArm64();
+        assumeMusl();
+        List<Path> first = List.of(
+                Packages.deb("client-arm64"),
+                Packages.file(".tar.gz", "client-arm64"),
+                Packages.file(".tar.gz", "client-musl"));
+        Result.of(Packages.command(directory, List.of("--fast", "client-arm64", "client-musl")))
+                .succeeds();
+        assertThat(first)
+                .allSatisfy(file -> assertThat(directory.resolve(file.getFileName())).hasSameBinaryContentAs(file));
+    }
+
+    private static void assumeArm64() {
+        Packages.assumePrograms("aarch64-linux-gnu-gcc");
+        assumeTrue(Files.exists(Path.of(ARM64_ROOT, "include/stdio.h")), "libc6-dev-arm64-cross is not installed");
+    }
+
+    private static void assumeMusl() {
+        Packages.assumePrograms("musl-gcc", "dpkg-source");
+    }
+
+    /** Unpacks the tarball of a part, and returns the path of its library. */
+    private Path unpack(String part) {
+        Path tarball = Packages.file(".tar.gz", part);
+        Result.of("tar", "-xf", tarball.toString(), "--strip-components=1", "-C", directory.toString())
+                .succeeds();
+        assertThat(directory.resolve("libcraton_hsm.so.hmac")).exists();
+        return directory.resolve("libcraton_hsm.so");
+    }
+
+    private void signs(Path module, String compiler, String... emulator) {
+        String program = directory.resolve("sign_anywhere").toString();
+        String source = Repository.resolve("ops/packaging/src/test/native/sign_anywhere.c").toString();
+        String headers = "-I" + Repository.resolve("pkcs11-gateway/target/generated-native");
+        Result.of(compiler, "-Wall", "-Werror", headers, "-o", program, source).succeeds();
+
+        Stream<String> command = Stream.of(program, module.toString(), cluster.resolve("user.pin").toString());
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(emulator), command).toList());
+        builder.environment().put("CRATON_HSM_CONFIG", cluster + "/applications/www/client.conf");
+        assertThat(Result.of(builder).succeeds().out()).contains("signed and verified");
+    }
+
+    /** docs/install/linux.md promises 2.34, which Red Hat Enterprise Linux 9 has. */
+    private static void needsGlibcAsDocumented(Path module) {
+        assertThat(Result.of("readelf", "--version-info", module.toString()).succeeds().out())
+                .contains("GLIBC_2.")
+                .doesNotContainPattern("GLIBC_(2\\.(3[5-9]|[4-9]\\d)|ABI)");
+    }
+}
