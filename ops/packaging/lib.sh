@@ -173,6 +173,10 @@ make_deb() {
     file=$output/${package}_${debian_version}_$architecture.deb
     stage_debian_documents "$root" "$sources" "$package"
     describe_contents "$root" "$root/usr/share/doc/$package" "$file"
+    # Packages that can be installed together must not have different files of the same name.
+    if grep -qx 'Multi-Arch: same' "$sources/control"; then
+        mv "$root/usr/share/doc/$package"/THIRD-PARTY-NOTICES{,".$architecture"}
+    fi
     write_control_files "$root" "$sources" "$architecture"
     normalise_tree "$root"
     [ -z "$fast" ] || compression=(-Znone)

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.crypto.seal.PinWrap;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -28,8 +31,15 @@ class ClientPackagesIT {
     private Path directory;
 
     @BeforeAll
-    static void startNode() {
+    static void startNode() throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "the other platforms are built on amd64");
+        Path module = Repository.resolve("pkcs11-gateway/target/native/libcraton_hsm.so");
+        craton("home", "--module", module.toString(), "prepare", "1").succeeds();
+        // Every process of the tests logs in.
+        Files.writeString(
+                cluster.resolve("n1/node.conf"),
+                "crypto.pin-iterations = " + PinWrap.MIN_ITERATIONS + "\n",
+                StandardOpenOption.APPEND);
         craton("up", "--nodes", "1").succeeds();
         craton("client-certificate", "www").succeeds();
     }
