@@ -48,7 +48,8 @@ static void in_child(void) {
 __attribute__((constructor)) static void watch_forks(void) {
     size_t size = (size_t)sysconf(_SC_PAGESIZE);
     void *page = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    if (page != MAP_FAILED && madvise(page, size, MADV_WIPEONFORK) == 0) {
+    /* QEMU's user mode reports success for all advice, even invalid advice, and ignores it. */
+    if (page != MAP_FAILED && madvise(page, size, -1) != 0 && madvise(page, size, MADV_WIPEONFORK) == 0) {
         number = page;
     } else {
         (void)pthread_atfork(NULL, NULL, in_child);
