@@ -236,10 +236,13 @@ class GuidesIT {
                 .with("-- pdnsutil", "-- pdnsutil --config-dir=" + configuration)
                 .with("@127.0.0.1", "@127.0.0.1 -p " + port);
         assertThat(guide.follow(SET_UP)).contains("DS = example.org.");
-        packaged.start("sh", "-c", "exec runuser -u pdns -- /usr/sbin/pdns_server --guardian=no --daemon=no"
-                + " --disable-syslog --write-pid=no"
-                + " --config-dir=" + configuration + " --socket-dir=" + root + "/run/pdns"
-                + " --local-address=127.0.0.1 --local-port=" + port);
+        packaged.start(
+                "sh",
+                "-c",
+                "exec runuser -u pdns -- /usr/sbin/pdns_server --guardian=no --daemon=no"
+                        + " --disable-syslog --write-pid=no"
+                        + " --config-dir=" + configuration + " --socket-dir=" + root + "/run/pdns"
+                        + " --local-address=127.0.0.1 --local-port=" + port);
         awaitCheck(guide, "RRSIG");
     }
 
@@ -320,14 +323,20 @@ class GuidesIT {
                 """);
         guide.follow(SET_UP);
         // The network has only the two ends of a cable, so the module uses the nodes' Unix sockets.
-        packaged.start("unshare", "--net", "sh", "-ec", """
+        packaged.start(
+                "unshare",
+                "--net",
+                "sh",
+                "-ec",
+                """
                 ip link add eth0 type veth peer name switch
                 ip link set eth0 up
                 ip link set switch up
                 hostapd hostapd.conf &
                 export CRATON_HSM_CONFIG=$0
                 exec wpa_supplicant -c etc/wpa_supplicant/wpa_supplicant-wired-eth0.conf -Dwired -ieth0
-                """, cluster.home().resolve("client.conf").toString());
+                """,
+                cluster.home().resolve("client.conf").toString());
         awaitCheck(guide, "suppPortStatus=Authorized");
         assertThat(guide.follow(CHECK)).contains("EAP state=SUCCESS", "selectedMethod=13 (EAP-TLS)");
     }

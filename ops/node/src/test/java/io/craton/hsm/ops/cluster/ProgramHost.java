@@ -35,8 +35,8 @@ final class ProgramHost {
     private static final String JAVA_CONFIGURATION = "/usr/lib/x86_64-linux-gnu/craton-hsm";
 
     /** Paths that are redirected to {@link #root}. */
-    private static final Pattern MOVED = Pattern.compile("(?<![\\w./])(?=" + JAVA_CONFIGURATION
-            + "/|/(?:etc|run|var)/)(?!/etc/(?:ssl/|mime\\.types))");
+    private static final Pattern MOVED = Pattern.compile(
+            "(?<![\\w./])(?=" + JAVA_CONFIGURATION + "/|/(?:etc|run|var)/)(?!/etc/(?:ssl/|mime\\.types))");
 
     private final TestCluster cluster;
     private final Path root;
@@ -166,8 +166,9 @@ final class ProgramHost {
     }
 
     private Process start(Map<String, String> more, String... command) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(inNamespace(command)).directory(root.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(inNamespace(command))
+                .directory(root.toFile())
+                .redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().putAll(environment());
         builder.environment().putAll(more);

@@ -50,7 +50,8 @@ class ClientPackagesIT {
     }
 
     private static Result craton(String... arguments) {
-        ProcessBuilder builder = new ProcessBuilder(Repository.resolve("bin/craton").toString());
+        ProcessBuilder builder =
+                new ProcessBuilder(Repository.resolve("bin/craton").toString());
         builder.command().addAll(List.of(arguments));
         builder.environment().put("CRATON_HOME", cluster.toString());
         builder.environment().put("CRATON_NO_BUILD", "1");
@@ -97,7 +98,11 @@ class ClientPackagesIT {
         Path network = Path.of("/proc", String.valueOf(ProcessHandle.current().pid()), "ns/net");
         try (RootFileSystem system = workstation().network(network).start()) {
             system.install(Packages.deb("client-deb"));
-            Result.of("sh", "-c", "cp $0/applications/www/* $0/user.pin $1", cluster.toString(),
+            Result.of(
+                            "sh",
+                            "-c",
+                            "cp $0/applications/www/* $0/user.pin $1",
+                            cluster.toString(),
                             system.file("/etc/craton-hsm").toString())
                     .succeeds();
             assertThat(system.run("p11tool", "--list-tokens").succeeds().out()).contains("Label: craton-demo");
@@ -127,7 +132,8 @@ class ClientPackagesIT {
         try (RootFileSystem system = workstation().start()) {
             system.install(Packages.deb("client-deb"));
             // The system has no C library for arm64.
-            system.shell("dpkg --add-architecture arm64; dpkg --force-depends --install " + Packages.deb("client-arm64"))
+            system.shell("dpkg --add-architecture arm64; dpkg --force-depends --install "
+                            + Packages.deb("client-arm64"))
                     .succeeds();
             assertThat(system.file(MODULE)).exists();
             assertThat(system.file(MODULE.replace("x86_64", "aarch64"))).exists();
@@ -135,9 +141,9 @@ class ClientPackagesIT {
             system.shell("""
                             touch /etc/craton-hsm/client.key
                             dpkg --purge craton-hsm-client:amd64 craton-hsm-client:arm64
-                            """)
-                    .succeeds();
-            assertThat(system.shell("find /etc /usr -ipath '*craton*' ! -type d").out())
+                            """).succeeds();
+            assertThat(system.shell("find /etc /usr -ipath '*craton*' ! -type d")
+                            .out())
                     .isEqualTo("/etc/craton-hsm/client.key\n");
         }
     }
@@ -163,7 +169,9 @@ class ClientPackagesIT {
         assumeMusl();
         Path module = unpack("client-musl");
         signs(module, "musl-gcc");
-        assertThat(Result.of("readelf", "--dynamic", "--version-info", module.toString()).succeeds().out())
+        assertThat(Result.of("readelf", "--dynamic", "--version-info", module.toString())
+                        .succeeds()
+                        .out())
                 .containsOnlyOnce("(NEEDED)")
                 .contains("[libc.so]")
                 .doesNotContain("GLIBC");
@@ -180,7 +188,8 @@ class ClientPackagesIT {
         Result.of(Packages.command(directory, List.of("--fast", "client-arm64", "client-musl")))
                 .succeeds();
         assertThat(first)
-                .allSatisfy(file -> assertThat(directory.resolve(file.getFileName())).hasSameBinaryContentAs(file));
+                .allSatisfy(file ->
+                        assertThat(directory.resolve(file.getFileName())).hasSameBinaryContentAs(file));
     }
 
     private static void assumeArm64() {
@@ -203,19 +212,24 @@ class ClientPackagesIT {
 
     private void signs(Path module, String compiler, String... emulator) {
         String program = directory.resolve("sign_anywhere").toString();
-        String source = Repository.resolve("ops/packaging/src/test/native/sign_anywhere.c").toString();
+        String source = Repository.resolve("ops/packaging/src/test/native/sign_anywhere.c")
+                .toString();
         String headers = "-I" + Repository.resolve("pkcs11-gateway/target/generated-native");
         Result.of(compiler, "-Wall", "-Werror", headers, "-o", program, source).succeeds();
 
-        Stream<String> command = Stream.of(program, module.toString(), cluster.resolve("user.pin").toString());
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(emulator), command).toList());
+        Stream<String> command = Stream.of(
+                program, module.toString(), cluster.resolve("user.pin").toString());
+        ProcessBuilder builder =
+                new ProcessBuilder(Stream.concat(Stream.of(emulator), command).toList());
         builder.environment().put("CRATON_HSM_CONFIG", cluster + "/applications/www/client.conf");
         assertThat(Result.of(builder).succeeds().out()).contains("signed and verified");
     }
 
     /** docs/install/linux.md promises 2.34, which Red Hat Enterprise Linux 9 has. */
     private static void needsGlibcAsDocumented(Path module) {
-        assertThat(Result.of("readelf", "--version-info", module.toString()).succeeds().out())
+        assertThat(Result.of("readelf", "--version-info", module.toString())
+                        .succeeds()
+                        .out())
                 .contains("GLIBC_2.")
                 .doesNotContainPattern("GLIBC_(2\\.(3[5-9]|[4-9]\\d)|ABI)");
     }
