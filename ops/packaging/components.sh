@@ -45,7 +45,8 @@ provider_component() {
     url=$(unzip -p "$(dirname "$1")"/../../lib/crypto-backend-*.jar META-INF/MANIFEST.MF | sed -z 's/\r//g; s/\n //g' |
         sed -n "s/^Provider-$(basename "$(dirname "$1")"): //p")
     [ -n "$url" ] || die "the origin of $1 is unknown"
-    jar_component "$(sed 's|.*/||; s/@/-/; s/?classifier=/-/' <<<"$url")" "$1"
+    url=${url/\?classifier=/-}
+    jar_component "$(basename "${url/@/-}")" "$1"
 }
 
 runtime_component() {

@@ -122,7 +122,7 @@ write_integrity_files() {
 stage_manual_page() {
     local directory=$2/man${1##*.}
     mkdir -p "$directory"
-    gzip -9n <"$1" >"$directory/$(basename "$1").gz"
+    gzip -9nc "$1" >"$directory/${1##*/}.gz"
 }
 
 # Runs the main class $2 with the class paths of the programs in $1, such as "setup node".
