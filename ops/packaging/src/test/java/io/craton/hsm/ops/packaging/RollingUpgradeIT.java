@@ -61,14 +61,18 @@ class RollingUpgradeIT {
         startSystems(previous);
         createCluster(previous);
         writeCommands();
-        Load generator = startApplications();
         try {
+            NODES.forEach(name -> run("craton-admin node wait " + name).succeeds());
+            Load generator = startApplications();
             rollingInstall(Packages.deb("node-deb"), "n1");
             checkSafeToStopAmongOlderNodes();
             rollingInstall(Packages.deb("node-deb"), "n2", "n3");
             String madeByNewNodes = generator.awaitProgress();
+            // Leaves audit records of an operation that the previous version may not know.
+            run("craton-admin support-bundle /root/support.zip").succeeds();
             rollingInstall(previous.deb("node-deb"), "n1", "n2", "n3");
             checkNothingIsLost(generator, madeByNewNodes);
+            checkAuditLogs();
         } catch (AssertionError | RuntimeException e) {
             nodes.values()
                     .forEach(node ->
@@ -120,7 +124,6 @@ class RollingUpgradeIT {
                     """.formatted(name)).succeeds();
             node.service("craton-hsm").start();
         });
-        nodes.values().forEach(node -> node.service("craton-hsm").awaitServing());
     }
 
     /** Writes the documented script, and the commands with which it reaches the systems from this machine. */
@@ -160,11 +163,12 @@ class RollingUpgradeIT {
         for (RootFileSystem client : List.of(workstation, oldClient)) {
             Result.of("cp", program.toString(), client.file("/usr/local/bin") + "/")
                     .succeeds();
-            client.shell("echo 12345678 >/root/pin").succeeds();
+            client.shell("umask 077; echo user-4711-pin >/root/pin; echo officer-0815-pin >/root/so-pin")
+                    .succeeds();
         }
-        run("craton-admin token init --slot 0 --label first --so-pin-file /root/pin")
+        run("craton-admin token init --slot 0 --label first --so-pin-file /root/so-pin")
                 .succeeds();
-        run("craton-admin pin reset --slot 0 --so-pin-file /root/pin --new-pin-file /root/pin")
+        run("craton-admin pin reset --slot 0 --so-pin-file /root/so-pin --new-pin-file /root/pin")
                 .succeeds();
         Load generator = new Load(workstation, loop(), "generate", "key");
         loads.add(generator);
@@ -259,5 +263,14 @@ class RollingUpgradeIT {
             assertThat(status.path("nodes")).hasSize(3);
             assertThat(status.path("alarms")).isEmpty();
         });
+    }
+
+    /** Each log has records of both versions. */
+    private void checkAuditLogs() {
+        run("craton-admin audit export --certificate /root/cluster/operators/auditor.pem"
+                        + " --private-key /root/cluster/operators/auditor.key /root/audit")
+                .succeeds();
+        run("craton-admin audit verify /root/audit/n1 /root/audit/n2 /root/audit/n3")
+                .succeeds();
     }
 }
