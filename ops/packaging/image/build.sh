@@ -55,7 +55,7 @@ image_arguments() {
 # The library that "craton-hsm pod install-client" gives to applications.
 stage_image_client() {
     local library
-    # shellcheck source=ops/packaging/client/build.sh
+    # shellcheck source=/dev/null
     . "$packaging/client/build.sh"
     library=$(native_library)
     install -D -m 644 -t "$1" "$library" "$library.hmac"

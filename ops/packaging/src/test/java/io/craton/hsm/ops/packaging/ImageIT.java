@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageIT {
     private static final String POD_HOST = "hsm-0.hsm-nodes.hsm.svc.cluster.local";
     private static final String ADMIN_HOST = "hsm-admin.hsm.svc";
-    private static final String HOSTS = "--add-host=" + POD_HOST + ":127.0.0.1";
     private static final String NODE_NETWORK = "--network=container:node";
     private static final String PIN = "image-test-pin";
 
@@ -80,6 +79,8 @@ class ImageIT {
     @Test
     void runsANodeOfTheChartWithWhichAnApplicationSigns() throws IOException {
         Files.createDirectory(home());
+        Path hosts = Files.writeString(scratch.resolve("hosts"), "127.0.0.1 localhost " + POD_HOST + "\n");
+        Files.setAttribute(hosts, "unix:mode", 0644);
         setup("kubernetes-secrets", "--release=hsm", "--namespace=hsm", "--replicas=1");
         Manifests objects = Manifests.render(scratch, "{replicas: 1, javaOptions: ['-XX:TieredStopAtLevel=1']}")
                 .and(ChartSecretsTest.secrets(scratch, home()));
@@ -87,7 +88,7 @@ class ImageIT {
         node.applyOwnership();
 
         createCluster(node);
-        containers.run(node, "containers.0", "--detach", "--name=node", HOSTS).succeeds();
+        containers.run(node, "containers.0", "--detach", "--name=node", hosts()).succeeds();
         awaitProbes(node.pod());
         assertThat(containers.podman("exec", "node", "craton-hsm", "pod", "read", "/etc/craton-hsm/node.pem"))
                 .extracting(Result::out)
@@ -98,14 +99,14 @@ class ImageIT {
 
         containers.podman("stop", "--time=600", "node").succeeds();
         assertThat(containers.podman("wait", "node").out()).isEqualToIgnoringNewLines("143");
-        assertThat(containers.run(node, "initContainers.0", HOSTS).succeeds().out())
+        assertThat(containers.run(node, "initContainers.0", hosts()).succeeds().out())
                 .as("a pod with data does not wait")
                 .isEqualToIgnoringNewLines("Starting the node.");
     }
 
     private static void createCluster(PodVolumes node) throws IOException {
         containers
-                .run(node, "initContainers.0", "--detach", "--name=bootstrap", HOSTS)
+                .run(node, "initContainers.0", "--detach", "--name=bootstrap", hosts())
                 .succeeds();
         await().atMost(Result.DEADLINE)
                 .pollInterval(Duration.ofSeconds(1))
@@ -169,7 +170,11 @@ class ImageIT {
                 Containers.options(volumes, list(pod, "containers").getFirst().getAsJsonObject());
         Path out = Files.setAttribute(Files.createDirectory(scratch.resolve("out")), "unix:mode", 0777);
         options.addAll(List.of(
-                NODE_NETWORK, "--volume=/usr:/usr:ro", "--volume=" + out + ":/out", "--entrypoint=pkcs11-tool"));
+                NODE_NETWORK,
+                hosts(),
+                "--volume=/usr:/usr:ro",
+                "--volume=" + out + ":/out",
+                "--entrypoint=pkcs11-tool"));
         String tool = "--module /opt/craton-hsm/libcraton_hsm.so --login --pin " + PIN + " --id 01 ";
         containers
                 .run(options, words(tool + "--keypairgen --key-type EC:prime256v1"))
@@ -196,6 +201,7 @@ class ImageIT {
                 "--volume=" + home() + ":/work",
                 "--workdir=/work",
                 NODE_NETWORK,
+                hosts(),
                 "--entrypoint=craton-admin");
         containers.run(options, words(arguments + connection)).succeeds();
     }
@@ -213,6 +219,11 @@ class ImageIT {
 
     private static List<String> words(String text) {
         return List.of(text.split(" ", -1));
+    }
+
+    /** The option that lets a container resolve the pod's name. */
+    private static String hosts() {
+        return "--volume=" + scratch.resolve("hosts") + ":/etc/hosts:ro";
     }
 
     private static Path home() {
