@@ -60,7 +60,7 @@ class SupportBundleIT {
             assertThat(bundle.file(i, "configuration.txt"))
                     .contains("node.name = n" + (i + 1), "cluster.token-groups = 3");
             assertThat(bundle.file(i, "process.txt")).contains("java.runtime.version: 25", "-Xmx", "MemTotal");
-            assertThat(bundle.file(i, "threads.txt")).contains("DiagnosticsResource");
+            assertThat(bundle.file(i, "threads.txt")).contains("\"main\"", "NodeProcess.run");
             assertThat(bundle.file(i, "metrics.txt")).contains("craton_node_serving");
             assertThat(bundle.file(i, "status.txt")).contains("n1", "n2", "n3", "ALARM", "FINGERPRINT");
             assertThat(bundle.file(i, "self-tests.json")).contains("\"passed\" : true");

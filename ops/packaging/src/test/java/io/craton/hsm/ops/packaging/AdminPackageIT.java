@@ -53,6 +53,8 @@ class AdminPackageIT {
                     .startsWith("Craton HSM");
 
             machine.run("dpkg", "--purge", "craton-hsm-admin").succeeds();
+            // man keeps formatted copies of the pages that were read.
+            machine.run("rm", "-r", "/var/cache/man").succeeds();
             assertThat(machine.shell("find /etc /root /tmp /usr /var -name '*craton*admin*' ! -path '"
                                     + Packages.DIRECTORY + "/*'")
                             .succeeds()
