@@ -43,6 +43,13 @@ public final class PermissionTable {
         return roles.stream().anyMatch(allowed::contains);
     }
 
+    /** The message for an operator who lacks the permission. It names the roles that have it. */
+    public static String denial(Permission permission) {
+        return ROWS.getOrDefault(permission, Set.of()).stream()
+                .map(Role::label)
+                .collect(Collectors.joining(" or ", "Permission denied: requires the role ", "."));
+    }
+
     /** The combined permissions of {@code roles}. */
     public static Set<Permission> of(Set<Role> roles) {
         return EnumSet.allOf(Permission.class).stream()

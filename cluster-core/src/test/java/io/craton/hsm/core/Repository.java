@@ -1,5 +1,9 @@
 package io.craton.hsm.core;
 
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.util.regex.Pattern;
+import java.util.List;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -12,6 +16,19 @@ public final class Repository {
     /** Returns the absolute path of a file, given its path relative to the root. */
     public static Path resolve(String path) {
         return ROOT.resolve(path);
+    }
+
+    /** The directories of the Maven modules, in build order. */
+    public static List<Path> modules() {
+        try {
+            return Pattern.compile("<module>(.*)</module>")
+                    .matcher(Files.readString(resolve("pom.xml")))
+                    .results()
+                    .map(module -> resolve(module.group(1)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Path findRoot() {

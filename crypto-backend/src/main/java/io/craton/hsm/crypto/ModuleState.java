@@ -64,12 +64,12 @@ public enum ModuleState {
                         "cannot reach POWER_OFF",
                         (next, state) -> reachable(next, state).contains(POWER_OFF)),
                 new Rule(
-                        "an operational module cannot power off without zeroization",
+                        "an operational module must wipe its keys before it powers off",
                         "ends without zeroization",
                         (next, state) ->
                                 !state.isOperational() || !after(next, state).contains(POWER_OFF)),
                 new Rule(
-                        "self-tests are the only way out of POWER_ON",
+                        "POWER_ON is always followed by SELF_TEST",
                         "skips the self-tests",
                         (next, state) -> state != POWER_ON || after(next, state).equals(Set.of(SELF_TEST))),
                 new Rule(

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.membership;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -105,21 +106,9 @@ public final class MembershipRules {
         }
 
         Verdict refused() {
-            String answer = switch (up.size()) {
-                case 0 -> "none answers";
-                case 1 -> "only " + up.first() + " answers";
-                default -> "only " + String.join(", ", up) + " answer";
-            };
-            return new Verdict.Refused("%s %s %s of which %s: %d of %d, and %d %s needed"
-                    .formatted(
-                            what,
-                            voters.size() == 1 ? "voter" : "voters",
-                            String.join(", ", voters),
-                            answer,
-                            up.size(),
-                            voters.size(),
-                            needed(),
-                            needed() == 1 ? "is" : "are"));
+            List<String> silent = voters.stream().filter(voter -> !up.contains(voter)).toList();
+            return new Verdict.Refused("%s %d %s without a majority: %d must be up, and there is no answer from %s"
+                    .formatted(what, voters.size(), voters.size() == 1 ? "voter" : "voters", needed(), String.join(", ", silent)));
         }
 
         /** The message for a quorum that tolerates no further failure. */

@@ -40,8 +40,7 @@ class MembershipRulesTest {
         assertThat(promote("n4", "n1 n2 n3", "n1 n2 n4")).isInstanceOf(Verdict.Go.class);
         assertThat(promote("n6", "n1 n2 n3 n4 n5", "n1 n2 n6"))
                 .isEqualTo(new Verdict.Refused(
-                        "promoting n6 makes voters n1, n2, n3, n4, n5, n6 of which only n1, n2, n6 answer:"
-                                + " 3 of 6, and 4 are needed"));
+                        "promoting n6 makes 6 voters without a majority: 4 must be up, and there is no answer from n3, n4, n5"));
     }
 
     @Test
@@ -67,10 +66,10 @@ class MembershipRulesTest {
     void refusesARemovalThatLeavesNoMajority() {
         assertThat(remove("n3", "n1 n2 n3", "n1 n3"))
                 .isEqualTo(new Verdict.Refused(
-                        "removing n3 leaves voters n1, n2 of which only n1 answers: 1 of 2, and 2 are needed"));
+                        "removing n3 leaves 2 voters without a majority: 2 must be up, and there is no answer from n2"));
         assertThat(remove("n1", "n1 n2", "n1"))
                 .isEqualTo(new Verdict.Refused(
-                        "removing n1 leaves voter n2 of which none answers: 0 of 1, and 1 is needed"));
+                        "removing n1 leaves 1 voter without a majority: 1 must be up, and there is no answer from n2"));
         assertThat(remove("n1", "n1", "n1")).isEqualTo(new Verdict.Refused("removing n1 leaves no voter"));
     }
 

@@ -94,7 +94,7 @@ class MembershipTest {
 
         refused(leader, new Remove(followers.getFirst()))
                 .isInstanceOf(JournalException.Refused.class)
-                .withMessageContaining("1 of 2, and 2 are needed");
+                .withMessageContaining("2 voters without a majority: 2 must be up");
         cluster.untilDone(G1, new Remove(followers.getLast()));
         assertThat(leader.members(G1)).hasSize(2);
     }

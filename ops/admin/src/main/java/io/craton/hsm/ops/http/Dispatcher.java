@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.http;
 
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.crypto.random.ModuleRandom;
@@ -123,7 +124,7 @@ final class Dispatcher {
                         yield problem(
                                 Problem.of(
                                         ProblemKind.NOT_ALLOWED,
-                                        "Permission denied: requires a role that may " + permission.meaning() + "."),
+                                        PermissionTable.denial(permission)),
                                 id);
                     }
                 };

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.jmx;
 
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
@@ -153,7 +154,7 @@ final class CallGuard implements InvocationHandler {
         CALLS.info("{} refused: {}", operator.id(), call);
         throw new SecurityException(
                 isRead
-                        ? "Permission denied: requires a role that may " + Permission.VIEW_STATUS.meaning() + "."
+                        ? PermissionTable.denial(Permission.VIEW_STATUS)
                         : FORBIDDEN);
     }
 

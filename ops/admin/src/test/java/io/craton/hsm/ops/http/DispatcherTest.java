@@ -141,7 +141,7 @@ class DispatcherTest {
         ApiResponse answer = post("not JSON");
         assertProblem(answer, 403, "not-allowed");
         assertThat(json(answer).get("detail").asText())
-                .isEqualTo("Permission denied: requires a role that may initialise a token, unlock its user PIN.");
+                .isEqualTo("Permission denied: requires the role security-officer.");
     }
 
     @Test

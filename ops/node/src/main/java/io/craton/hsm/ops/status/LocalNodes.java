@@ -52,6 +52,8 @@ public interface LocalNodes {
     /** Includes the reason only for a starting node, since it is normal for started nodes to wait for each other. */
     private static String progress(NodeReport report) {
         boolean hasObstacle = report.state().equals("starting") && report.reason() != null;
-        return report.name() + " " + report.state() + (hasObstacle ? " (" + report.reason() + ")" : "");
+        // A node that was just launched has no status socket yet.
+        String state = report.state().equals("silent") ? "not answering yet" : report.state();
+        return report.name() + " " + state + (hasObstacle ? " (" + report.reason() + ")" : "");
     }
 }

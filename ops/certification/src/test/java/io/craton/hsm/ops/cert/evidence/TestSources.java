@@ -9,28 +9,14 @@ import java.util.List;
 
 /** The sources of all modules' tests. */
 public final class TestSources {
-    private static final List<String> MODULES = List.of(
-            "cluster-core",
-            "raft",
-            "crypto-backend",
-            "token-actors",
-            "pkcs11-gateway",
-            "auth",
-            "ops/audit",
-            "ops/cli",
-            "ops/cluster",
-            "ops/admin",
-            "ops/certification",
-            "ops/node");
-
     private TestSources() {}
 
     /** @param test a class relative to {@code io.craton.hsm}, optionally followed by {@code #} and a method */
     public static boolean has(String test) {
         String[] parts = test.split("#", 2);
         String file = "src/test/java/io/craton/hsm/" + parts[0].replace('.', '/') + ".java";
-        return MODULES.stream()
-                .map(module -> Repository.resolve(module).resolve(file))
+        return Repository.modules().stream()
+                .map(module -> module.resolve(file))
                 .filter(Files::exists)
                 .anyMatch(source -> parts.length == 1 || read(source).contains("void " + parts[1] + "("));
     }
