@@ -23,7 +23,7 @@ final class IdentityTest {
     }
 
     @Test
-    void aMappingMapsSomethingAndNothingTwice() {
+    void rejectsEmptyAndDuplicateMappings() {
         assertThatIllegalArgumentException().isThrownBy(() -> RoleMapping.of(Map.of()));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RoleMapping.of(Map.of("a", Set.of())))
@@ -53,7 +53,7 @@ final class IdentityTest {
     }
 
     @Test
-    void aRefusalTellsThePersonNothingAndTheLogNoControlCharacters() {
+    void aRefusalRevealsNothingAndLogsNoControlCharacters() {
         Refusal refusal = new Refusal(Refusal.Reason.UNKNOWN_NAME, "no\r\nforged line\u001B[31m" + "x".repeat(400));
 
         assertThat(refusal.detail()).startsWith("no??forged line?[31m").hasSize(Refusal.MAX_DETAIL_CHARS);

@@ -33,7 +33,7 @@ final class PermissionTableTest {
     }
 
     @Test
-    void givesEveryPermissionToSomebodyAndNoneToNobody() {
+    void grantsEveryPermissionToSomeRoleAndNoneWithoutARole() {
         assertThat(Permission.values()).allSatisfy(permission -> {
             assertThat(PermissionTable.allows(EnumSet.allOf(Role.class), permission))
                     .isTrue();

@@ -1,11 +1,11 @@
 package io.craton.hsm.core;
 
-import java.io.UncheckedIOException;
 import java.io.IOException;
-import java.util.regex.Pattern;
-import java.util.List;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** The checkout that contains the running test. Tests run in the directory of their module. */
 public final class Repository {

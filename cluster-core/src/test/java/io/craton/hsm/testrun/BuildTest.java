@@ -23,7 +23,7 @@ class BuildTest {
     }
 
     @Test
-    void hasEveryModuleWhereNothingIsBeingBuilt() throws IOException {
+    void hasEveryModuleIfNothingIsBeingBuilt() throws IOException {
         Build build = new Build(directory);
         assertThat(build.isOver()).isTrue();
         assertThat(build.hasFailed()).isFalse();
@@ -46,7 +46,7 @@ class BuildTest {
     }
 
     @Test
-    void tellsThatItHasFailed() throws IOException {
+    void reportsThatItHasFailed() throws IOException {
         Files.writeString(directory.resolve("begun"), "");
         Files.writeString(directory.resolve("ended"), "1 after 9 s");
         assertThat(new Build(directory).hasFailed()).isTrue();

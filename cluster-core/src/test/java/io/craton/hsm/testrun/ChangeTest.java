@@ -38,7 +38,7 @@ class ChangeTest {
     }
 
     @Test
-    void affectsIntegrationTestsWhereTheProgramChanges() throws IOException {
+    void affectsIntegrationTestsIfTheProgramChanges() throws IOException {
         assertThat(of(TESTS + "TestClass.java").affects("ops", PROGRAM)).isFalse();
         assertThat(of(MODULE + "/src/main/java/io/craton/hsm/core/Fault.java").affects("ops", PROGRAM))
                 .isTrue();
@@ -56,7 +56,7 @@ class ChangeTest {
     }
 
     @Test
-    void affectsTestsThatReadDocumentsWhereOneChanges() throws IOException {
+    void affectsTestsThatReadDocumentsIfOneChanges() throws IOException {
         Change change = of("docs/reference/mechanisms.md");
 
         assertThat(affects(change, ChangeTest.class)).isTrue();

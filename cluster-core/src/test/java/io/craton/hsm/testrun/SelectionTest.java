@@ -28,7 +28,7 @@ class SelectionTest {
     }
 
     @Test
-    void takesModulesAndOneMethod() {
+    void acceptsModulesAndOneMethod() {
         assertThat(Selection.of(List.of("raft"), false).includes("raft", SHORT)).isTrue();
         assertThat(Selection.of(List.of("ops"), false).includes("raft", SHORT)).isFalse();
         assertThat(Selection.of(List.of("ShortTest#works"), false))

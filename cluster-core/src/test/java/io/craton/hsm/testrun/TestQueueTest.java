@@ -95,7 +95,7 @@ class TestQueueTest {
     }
 
     @Test
-    void sendsAWorkerToAModuleThatNobodyIsAt() {
+    void assignsAWorkerToAModuleWithoutOne() {
         TestQueue queue = queue(SLOW, OTHER, QUICK);
 
         assertThat(queue.take(null)).contains(SLOW);

@@ -240,7 +240,7 @@ class ApprovedModeTest {
     }
 
     @Test
-    void makesKeysOfTheTablesSizesAlone() {
+    void createsKeysOfTheTablesSizesOnly() {
         assertThat(MODULE.generateKeyPair(
                         Mechanism.EC_KEY_PAIR_GEN, new KeyPairParameters.Ec(NamedCurve.P_521.ecParams())))
                 .isEqualTo(Outcome.refused(Fault.KEY_SIZE_RANGE));
@@ -292,7 +292,7 @@ class ApprovedModeTest {
     }
 
     @Test
-    void takesNoParametersThatTheModuleWouldIgnoreOrMustNotUse() {
+    void acceptsNoParametersThatTheModuleWouldIgnoreOrMustNotUse() {
         MechanismParameters sha1 = new MechanismParameters.Oaep(Hash.SHA_256, Hash.SHA_1, Octets.EMPTY);
         MechanismParameters salted = new MechanismParameters.Pss(Hash.SHA_256, Hash.SHA_256, 33);
         try (UsableKey aes = key(MODULE, KeyType.AES, new byte[32]);
@@ -317,7 +317,7 @@ class ApprovedModeTest {
     }
 
     @Test
-    void tellsWhetherAUseWasApproved() {
+    void reportsWhetherAUseWasApproved() {
         assertThat(MODULE.indicator(Mechanism.SHA256_RSA_PKCS, Operation.SIGN)).isEqualTo(ServiceIndicator.APPROVED);
         assertThat(MODULE.indicator(Mechanism.AES_GCM, Operation.ENCRYPT)).isEqualTo(ServiceIndicator.EXTERNAL_IV);
         assertThat(MODULE.indicator(Mechanism.AES_GCM, Operation.DECRYPT)).isEqualTo(ServiceIndicator.APPROVED);

@@ -36,7 +36,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void tellsEachTestThatRanOnEachBackendAndNoneOfOneThatIsMissing() {
+    void reportsEachTestThatRanOnEachBackendAndNoneOfOneThatIsMissing() {
         assertThat(Modules.all().backends()).allSatisfy(backend -> {
             String[] names = KnownAnswers.atStart().stream()
                     .filter(answer -> Modules.has(List.of(backend.name()), answer.needed()))
@@ -55,7 +55,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void runsOnTheJdkAloneWithoutABackendsDirectoryAndSaysSo() {
+    void runsOnTheJdkAloneWithoutABackendsDirectoryAndReportsIt() {
         try (CryptoModule module = CryptoModule.open(new CryptoSettings(Optional.empty()))) {
             BackendStatus awslc = module.backends().getFirst();
             assertThat(awslc.usable()).isFalse();
@@ -65,7 +65,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void runsOnTheJdkAloneWhereTheProviderCannotBeLoaded(@TempDir Path directory) throws Exception {
+    void runsOnTheJdkAloneIfTheProviderCannotBeLoaded(@TempDir Path directory) throws Exception {
         Files.createDirectories(directory.resolve("awslc"));
         Files.writeString(directory.resolve("awslc/provider.jar"), "not a jar");
         try (CryptoModule module = CryptoModule.open(new CryptoSettings(Optional.of(directory)))) {
@@ -87,7 +87,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void refusesToStartWhereOneBackendIsWrongThoughOthersAreRight() {
+    void refusesToStartIfOneBackendIsWrongThoughOthersAreRight() {
         List<KnownAnswer> answers = List.of(KnownAnswers.atStart().stream()
                 .filter(answer -> answer.mechanism() == Mechanism.EDDSA)
                 .findFirst()
@@ -115,7 +115,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void refusesToStartWithFilesThatNobodyVouchesForWhereThatIsRequired() {
+    void refusesToStartWithUnverifiedFilesIfIntegrityIsRequired() {
         CryptoSettings settings = new CryptoSettings(
                 Modules.SETTINGS.backendsDirectory(), true, BackendChoice.AUTO, MechanismPolicy.STANDARD);
         assertThatThrownBy(() -> CryptoModule.open(settings))
@@ -124,7 +124,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void refusesToStartWithFilesThatAreNotSignedWhereTheyHaveToBe(@TempDir Path directory) throws Exception {
+    void refusesToStartWithFilesThatAreNotSignedIfTheyHaveToBe(@TempDir Path directory) throws Exception {
         CryptoSettings settings = new CryptoSettings(
                 Modules.SETTINGS.backendsDirectory(),
                 false,
@@ -137,7 +137,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void asksEverythingAgainWhenItIsTold() {
+    void refreshesEverythingOnRequest() {
         try (CryptoModule module = CryptoModule.open(Modules.SETTINGS)) {
             Instant before = Instant.now();
             assertThat(module.repeatSelfTests()).isTrue();
@@ -151,7 +151,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void failsWhereAnAnswerIsWrongWhenItIsAskedAgain() {
+    void failsIfAnAnswerIsWrongWhenItIsRetried() {
         List<KnownAnswer> later =
                 FirstUseAnswers.later().stream().map(KnownAnswer::corrupted).toList();
         CryptoStart.Choices choices = new CryptoStart.Choices(
@@ -202,7 +202,7 @@ class CryptoStartTest {
     }
 
     @Test
-    void loadsEachBackendInALoaderOfItsOwnThatSeesThePortAlone() throws Exception {
+    void loadsEachBackendInAnIsolatedLoader() throws Exception {
         ClassLoader awslc = loaderOf(BackendLoader.Known.AWSLC);
         ClassLoader jdk = loaderOf(BackendLoader.Known.JDK);
         assertThat(awslc).isNotSameAs(jdk).isNotSameAs(getClass().getClassLoader());

@@ -87,7 +87,7 @@ class ModuleGateTest {
     }
 
     @Test
-    void givesNoRandomBytesAndNoNextPartOnceASelfTestHasFailedButItsStatus() {
+    void servesOnlyItsStatusAfterASelfTestFailure() {
         BreakableModule breakable = BreakableModule.open();
         CryptoModule module = breakable.module();
         PartialOperation digest = done(module.begin(Operation.DIGEST, Mechanism.SHA256, NONE, null));
@@ -114,7 +114,7 @@ class ModuleGateTest {
     }
 
     @Test
-    void keepsBackWhatWasComputedWhileASelfTestFailed() {
+    void withholdsWhatWasComputedWhileASelfTestFailed() {
         ModuleGate gate = BreakableModule.open().gate();
         assertThat(gate.pass(() -> {
                     gate.fail("a test");
@@ -132,7 +132,7 @@ class ModuleGateTest {
         generators.fill(new byte[32]);
         assertThat(module.serveApplications(true)).isTrue();
         assertThat(module.state()).isEqualTo(ModuleState.USER);
-        source.befall(BreakingSource.Fault.STUCK);
+        source.inject(BreakingSource.Fault.STUCK);
         assertThat(breakable.gate().pass(() -> {
                     generators.fill(new byte[32]);
                     return Outcome.OK;

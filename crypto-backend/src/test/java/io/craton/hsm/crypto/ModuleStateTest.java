@@ -34,7 +34,7 @@ class ModuleStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void becomesWhatTheTableSaysAndNothingElse(ModuleState state) {
+    void transitionsOnlyAsTheTableSpecifies(ModuleState state) {
         assertThat(Arrays.stream(ModuleState.values()).filter(state::mayBecome))
                 .containsExactlyInAnyOrderElementsOf(TABLE.getOrDefault(state, Set.of()));
     }

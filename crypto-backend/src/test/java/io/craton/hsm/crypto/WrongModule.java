@@ -11,7 +11,7 @@ import java.util.List;
 public final class WrongModule {
     private WrongModule() {}
 
-    public static ExaminedModule open() {
+    public static TestableModule open() {
         Backend wrong = (Backend) Proxy.newProxyInstance(
                 Backend.class.getClassLoader(), new Class<?>[] {Backend.class}, (_, method, arguments) -> {
                     Object result = method.invoke(BreakableModule.jdk(), arguments);
@@ -22,7 +22,7 @@ public final class WrongModule {
                     }
                     return result;
                 });
-        return new ExaminedModule(
+        return new TestableModule(
                 BreakableModule.open(wrong, ModuleRandom.generators()).module(), new Backends(List.of(wrong)));
     }
 }

@@ -42,7 +42,7 @@ class ApplicationsTest {
     }
 
     @Test
-    void anApplicationThatSaidGoodbyeIsNotReportedAgain() {
+    void anApplicationThatFinalisedIsNotReportedAgain() {
         applications.connected(ONE, OWNER, () -> false);
         applications.saidGoodbye(ONE);
         applications.disconnected(ONE, 0);
@@ -53,7 +53,7 @@ class ApplicationsTest {
 
     /** Until then, running calls may bring the application back. */
     @Test
-    void tellsWhenTheLastConnectionOfAnApplicationIsOverThatSaidGoodbye() {
+    void reportsWhenTheLastConnectionOfAFinalisedApplicationCloses() {
         applications.connected(ONE, OWNER, () -> false);
         applications.connected(ONE, OWNER, () -> false);
         applications.saidGoodbye(ONE);
@@ -75,7 +75,7 @@ class ApplicationsTest {
     }
 
     @Test
-    void anApplicationWhoseProcessRunsHasLonger() {
+    void aRunningApplicationGetsALongerGracePeriod() {
         AtomicBoolean runs = new AtomicBoolean(true);
         applications.connected(ONE, OWNER, runs::get);
         applications.disconnected(ONE, 0);
@@ -96,7 +96,7 @@ class ApplicationsTest {
     }
 
     @Test
-    void ofTooManyApplicationsOfOneOwnerThoseAloneForTheLongestTimeAreGone() {
+    void dropsTheLongestDisconnectedApplicationsOverTheOwnerLimit() {
         for (int i = 0; i <= Applications.MAX_AWAITED; i++) {
             ApplicationId each = new ApplicationId(Octets.ofHex("%032x".formatted(i)));
             applications.connected(each, OWNER, () -> true);

@@ -238,7 +238,7 @@ class ClientToolsIT {
     }
 
     @Test
-    void gnutlsListsTheTokenAndMakesAKey() throws IOException, InterruptedException {
+    void gnutlsListsTheTokenAndCreatesAKey() throws IOException, InterruptedException {
         assertThat(run("p11tool", "--provider", MODULE.toString(), "--list-tokens"))
                 .contains("Label: demo");
         run(

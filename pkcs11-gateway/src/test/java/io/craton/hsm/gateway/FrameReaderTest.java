@@ -33,7 +33,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void readsNothingLongBeforeTheApplicationIsKnown() throws IOException {
+    void readsNoLargeFrameBeforeTheHandshake() throws IOException {
         assertThat(readerOfStranger(frames(random(4_096, 1))).next()).isEqualTo(FrameReader.Arrival.FRAME);
         assertThatThrownBy(() -> readerOfStranger(frames(random(4_097, 1))).next())
                 .isInstanceOf(MalformedFrameException.class);
@@ -101,7 +101,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void tellsAStreamThatEndsInsideAFrameFromOneThatEndsBetween() throws IOException {
+    void distinguishesAStreamThatEndsInsideAFrameFromOneThatEndsBetween() throws IOException {
         byte[] whole = frames(random(100, 1));
         for (int cut : new int[] {1, 3, 4, 5, 103}) {
             assertThat(reader(Arrays.copyOf(whole, cut)).next()).isEqualTo(FrameReader.Arrival.TRUNCATED);

@@ -35,7 +35,7 @@ final class GatewayDirectoryTest {
     }
 
     @Test
-    void isNoNewsWhileNothingIsKnown() {
+    void reportsNothingWhileTheStateIsUnknown() {
         assertThat(of(List.of()).hasChangedSince(7)).isFalse();
     }
 

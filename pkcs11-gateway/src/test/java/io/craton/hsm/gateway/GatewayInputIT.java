@@ -195,7 +195,7 @@ class GatewayInputIT {
     }
 
     @Test
-    void closesAConnectionThatStallsHalfWayThroughAFrame() throws IOException {
+    void closesAConnectionThatStallsMidFrame() throws IOException {
         byte[] ping = frame(Wire.TYPE_PING, 1, new Request.Ping());
         try (GatewayClient inPrefix = gateway.client();
                 GatewayClient inBody = gateway.client()) {
@@ -208,7 +208,7 @@ class GatewayInputIT {
     }
 
     @Test
-    void closesAConnectionThatTakesNoReplies() throws IOException {
+    void closesAConnectionThatDoesNotReadReplies() throws IOException {
         try (GatewayClient client = gateway.client()) {
             long session = client.get(new Request.OpenSession(0, true), Reply.OpenSession.class)
                     .session();
@@ -243,7 +243,7 @@ class GatewayInputIT {
     }
 
     @Test
-    void refusesFieldsThatDoNotFitTheirFrameAndGoesOn() throws IOException {
+    void refusesFieldsThatDoNotFitTheirFrameAndContinues() throws IOException {
         byte[] login = frame(Wire.TYPE_LOGIN, 1, new Request.Login(bystandersSession, 1, Slice.of(new byte[4])));
         int lengthOfPin = login.length - 2 - 4 - 4;
         try (GatewayClient client = gateway.client()) {
@@ -257,7 +257,7 @@ class GatewayInputIT {
     }
 
     @Test
-    void refusesBytesLeftOverAndGoesOn() throws IOException {
+    void refusesBytesLeftOverAndContinues() throws IOException {
         byte[] ping = frame(Wire.TYPE_PING, 1, new Request.Ping());
         byte[] longer = Arrays.copyOf(ping, ping.length + 1);
         System.arraycopy(prefix(longer.length - 4), 0, longer, 0, 4);
@@ -268,7 +268,7 @@ class GatewayInputIT {
     }
 
     @Test
-    void refusesATextThatIsNotUtf8AndGoesOn() throws IOException {
+    void refusesATextThatIsNotUtf8AndContinues() throws IOException {
         Request init = new Request.InitToken(1, Slice.of(new byte[8]), "Gr?n");
         byte[] frame = frame(init.type(), 1, init);
         for (int at = 0; at < frame.length; at++) {

@@ -99,7 +99,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void saysWhyItCannotListen(@TempDir Path directory) throws IOException {
+    void reportsWhyItCannotListen(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "something");
         Path nowhere = directory.resolve("missing/s");
         Path tooLong = directory.resolve("x".repeat(120));
@@ -132,7 +132,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void aConnectionOverTheLimitIsToldToGoElsewhere() throws IOException, GatewayStartException {
+    void redirectsAConnectionOverTheNodeLimit() throws IOException, GatewayStartException {
         try (RunningGateway gateway = RunningGateway.start(settings -> settings.withMaxConnections(2))) {
             try (GatewayClient one = gateway.client();
                     GatewayClient two = gateway.client()) {
@@ -194,7 +194,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void anApplicationIsGoneWhenItsLastConnectionHasBeenForAGrace() throws IOException, GatewayStartException {
+    void anApplicationEndsAGracePeriodAfterItsLastConnection() throws IOException, GatewayStartException {
         try (RunningGateway gateway = quick()) {
             GatewayClient one = gateway.client();
             one.get(new Request.OpenSession(0, true), Reply.OpenSession.class);
@@ -228,7 +228,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void everyCallTellsHowOftenTheApplicationHadMovedWhenItConnected() throws IOException, GatewayStartException {
+    void everyCallCarriesTheMoveCountOfItsConnection() throws IOException, GatewayStartException {
         try (RunningGateway gateway = RunningGateway.start();
                 GatewayClient before = gateway.client();
                 GatewayClient after = GatewayClient.connect(gateway.socket)) {
@@ -248,7 +248,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void anApplicationThatSaysGoodbyeIsGoneAtOnceAndOnce() throws IOException, GatewayStartException {
+    void anApplicationThatFinalisesEndsImmediatelyAndOnce() throws IOException, GatewayStartException {
         try (RunningGateway gateway = RunningGateway.start()) {
             try (GatewayClient client = gateway.client()) {
                 client.get(new Request.OpenSession(0, true), Reply.OpenSession.class);
@@ -261,7 +261,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void aSessionOfAnotherApplicationIsNoSession() throws IOException, GatewayStartException {
+    void cannotUseAnotherApplicationsSession() throws IOException, GatewayStartException {
         try (RunningGateway gateway = quick();
                 GatewayClient one = gateway.client();
                 GatewayClient two = gateway.client()) {
@@ -272,7 +272,8 @@ class GatewayLifeIT {
     }
 
     @Test
-    void aCallThatIsNotAnsweredInTimeIsADeviceErrorAndTheConnectionGoesOn() throws IOException, GatewayStartException {
+    void aCallThatIsNotAnsweredInTimeIsADeviceErrorAndTheConnectionContinues()
+            throws IOException, GatewayStartException {
         try (RunningGateway gateway = quick();
                 GatewayClient client = gateway.client()) {
             client.setDeadlineMillis(100);
@@ -308,7 +309,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void anExceptionOfTheServiceIsADeviceErrorAndTheConnectionGoesOn() throws IOException, GatewayStartException {
+    void anExceptionOfTheServiceIsADeviceErrorAndTheConnectionContinues() throws IOException, GatewayStartException {
         try (RunningGateway gateway = quick();
                 GatewayClient client = gateway.client()) {
             gateway.hsm.interceptor = (_, _, _) -> {
@@ -323,7 +324,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void aRequestThatAFailedNodeCouldNotDoIsToBeAskedAgain() throws IOException, GatewayStartException {
+    void aRequestToAFailedNodeIsRetryable() throws IOException, GatewayStartException {
         try (RunningGateway gateway = quick();
                 GatewayClient client = gateway.client()) {
             gateway.hsm.interceptor = (_, _, _) -> {
@@ -337,7 +338,7 @@ class GatewayLifeIT {
     }
 
     @Test
-    void closingLetsARequestUnderWayBeAnswered() throws Exception {
+    void closingLetsARequestInProgressBeAnswered() throws Exception {
         RunningGateway gateway = quick();
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch leave = new CountDownLatch(1);

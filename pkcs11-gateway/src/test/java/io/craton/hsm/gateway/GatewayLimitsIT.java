@@ -27,7 +27,7 @@ class GatewayLimitsIT {
     }
 
     @Test
-    void aConnectionBeyondTheApplicationsIsToldToGoElsewhere() throws IOException, GatewayStartException {
+    void redirectsAConnectionOverTheApplicationLimit() throws IOException, GatewayStartException {
         try (RunningGateway gateway = gateway(2, 10);
                 GatewayClient one = gateway.client()) {
             GatewayClient two = gateway.client();
@@ -47,7 +47,7 @@ class GatewayLimitsIT {
     }
 
     @Test
-    void aSessionBeyondTheApplicationsIsRefusedWhicheverProcessAsks() throws IOException, GatewayStartException {
+    void refusesASessionOverTheApplicationLimitFromAnyProcess() throws IOException, GatewayStartException {
         try (RunningGateway gateway = gateway(10, 2);
                 GatewayClient one = gateway.client();
                 GatewayClient two = gateway.client()) {
@@ -69,7 +69,7 @@ class GatewayLimitsIT {
     }
 
     @Test
-    void aLongRequestThatFindsNoRoomIsRefusedAndTheConnectionGoesOn() throws IOException, GatewayStartException {
+    void aLongRequestThatFindsNoRoomIsRefusedAndTheConnectionContinues() throws IOException, GatewayStartException {
         try (RunningGateway gateway = gateway(10, 10);
                 GatewayClient two = gateway.client()) {
             GatewayClient one = gateway.client();

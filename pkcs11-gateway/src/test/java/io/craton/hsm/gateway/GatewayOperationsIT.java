@@ -162,7 +162,7 @@ class GatewayOperationsIT {
     }
 
     @Test
-    void tellsTheStateOfASession() throws IOException {
+    void reportsTheStateOfASession() throws IOException {
         long session = session();
         assertThat(client.get(new Request.SessionInfo(session), Reply.SessionInfo.class))
                 .isEqualTo(new Reply.SessionInfo(0, Cks.RW_PUBLIC_SESSION, Ckf.SERIAL_SESSION | Ckf.RW_SESSION, 0));
@@ -283,7 +283,7 @@ class GatewayOperationsIT {
     }
 
     @Test
-    void aSecretValueIsReadOnlyWhereTheKeyAllowsIt() throws IOException {
+    void aSecretValueIsReadOnlyIfTheKeyAllowsIt() throws IOException {
         long session = loggedIn();
         WireTemplate open = new WireTemplate()
                 .number(Cka.CLASS, Cko.SECRET_KEY)
@@ -395,7 +395,7 @@ class GatewayOperationsIT {
     }
 
     @Test
-    void tellsTheFactsOfAKey() throws IOException {
+    void reportsTheFactsOfAKey() throws IOException {
         long session = loggedIn();
         Reply.GenerateKeyPair pair = ecPair(session);
 
@@ -455,7 +455,7 @@ class GatewayOperationsIT {
     }
 
     @Test
-    void digestsAndMakesRandomBytes() throws IOException {
+    void digestsAndCreatesRandomBytes() throws IOException {
         long session = session();
 
         assertThat(client.get(new Request.Digest(session, use(Ckm.SHA256), DATA), Reply.Digest.class)

@@ -21,24 +21,24 @@ class GatewayServiceTest {
             new GatewayService(hsm, GatewaySettings.of(Path.of("unused"), "n1"), new GatewayDirectory(List::of));
 
     @Test
-    void tellsAClientTheErrorOfANodeThatIsWell() {
+    void passesOnTheErrorOfAHealthyNode() {
         assertThat(service.forClient(UNDONE)).isEqualTo(UNDONE);
     }
 
     @Test
-    void hasAClientAskAgainForWhatAFailedNodeCouldNotDo() {
+    void makesTheClientRetryAfterANodeFailure() {
         hsm.operational = false;
         assertThat(service.forClient(UNDONE).flags()).isEqualTo(ReplyHeader.RETRY);
     }
 
     @Test
-    void hasAClientAskAgainForWhatAStoppingNodeCouldNotDo() {
+    void makesTheClientRetryWhenTheNodeStops() {
         service.beginClosing();
         assertThat(service.forClient(UNDONE).flags()).isEqualTo(ReplyHeader.RETRY);
     }
 
     @Test
-    void leavesWhatAFailedNodeHasDoneOrRefusedAsItIs() {
+    void keepsCompletedAndRefusedResultsOfAFailedNode() {
         hsm.operational = false;
         List.of(
                         new WireResult(Ckr.OK, STAMP, new Reply.Logout()),

@@ -192,7 +192,7 @@ class GatewayTlsTest {
     }
 
     @Test
-    void takesAnyCertificateOfItsAuthorityWhereTheOperatorSaysSo() throws IOException, GatewayStartException {
+    void acceptsAnyCertificateOfItsAuthorityIfConfigured() throws IOException, GatewayStartException {
         Application any = new Application(Application.ANY, Set.of(), Set.of(), SlotSet.ALL);
         try (RunningGateway gateway = gateway(MAIL, any);
                 GatewayClient client =
@@ -226,7 +226,7 @@ class GatewayTlsTest {
     }
 
     @Test
-    void knowsAnApplicationAgainThatComesFromAnotherSide() throws IOException, GatewayStartException {
+    void recognisesAnApplicationThatReconnectsFromElsewhere() throws IOException, GatewayStartException {
         try (RunningGateway gateway = gateway(WEB);
                 GatewayClient here = gateway.client()) {
             long session = here.get(new Request.OpenSession(0, true), Reply.OpenSession.class)
@@ -320,7 +320,7 @@ class GatewayTlsTest {
     }
 
     @Test
-    void refusesWhoHasNoCertificate() throws IOException, GatewayStartException {
+    void refusesACallerWithoutACertificate() throws IOException, GatewayStartException {
         assertNotLetIn(null, TLS_13);
     }
 
@@ -356,7 +356,7 @@ class GatewayTlsTest {
     }
 
     @Test
-    void cutsWhoTakesTooLongOverTheHandshake() throws IOException, GatewayStartException {
+    void closesConnectionsWithSlowHandshakes() throws IOException, GatewayStartException {
         try (RunningGateway gateway = gateway(8, PATIENCE, WEB);
                 Socket silent = new Socket(InetAddress.getLoopbackAddress(), port(gateway))) {
             assertThat(silent.getInputStream().read()).isNegative();

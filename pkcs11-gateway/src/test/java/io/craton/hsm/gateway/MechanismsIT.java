@@ -323,7 +323,7 @@ class MechanismsIT {
     }
 
     @Test
-    void aConnectionOfTlsHasItsKeysAndVectorsAtOnce() throws IOException {
+    void derivesTlsKeysAndIvsInOneCall() throws IOException {
         WireTemplate aes = new WireTemplate().number(Cka.KEY_TYPE, Ckk.AES);
         Request derive = new Request.DeriveTlsKeys(
                 session,
@@ -374,7 +374,7 @@ class MechanismsIT {
 
     @ParameterizedTest
     @MethodSource("encapsulating")
-    void theOwnerOfTheOtherHalfMakesTheSameKey(Mechanism mechanism) throws IOException {
+    void thePeerDerivesTheSameKey(Mechanism mechanism) throws IOException {
         Keys pair = keysOf(mechanism);
         // The other side's point is the ciphertext.
         Wire.MechanismUse use = mechanism.algorithm() == Algorithm.ECDH
@@ -413,7 +413,7 @@ class MechanismsIT {
 
     /** RFC 7914, section 11. */
     @Test
-    void aPasswordMakesAKey() throws IOException {
+    void derivesAKeyFromAPassword() throws IOException {
         WireTemplate open = new WireTemplate()
                 .number(Cka.KEY_TYPE, Ckk.AES)
                 .number(Cka.VALUE_LEN, 16)

@@ -18,7 +18,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPhaseThatIsEnteredAgainAndAgainStandsStill() {
+    void detectsNoProgressWhenAPhaseRepeats() {
         progress.handshakeDone();
         progress.enter(Progress.Phase.READING);
         assertThat(progress.stalledNanos(0)).isZero();

@@ -13,7 +13,7 @@ class QuotasTest {
     private final Quotas quotas = new Quotas(new ApplicationLimits(2, 3, Wire.MAX_FRAME_BYTES));
 
     @Test
-    void anApplicationThatHasAllOfItsConnectionsLeavesTheOthersTheirs() {
+    void anApplicationAtItsConnectionLimitDoesNotAffectOthers() {
         Quota first = quotas.connect(new Peer.Named("web", "192.0.2.1")).orElseThrow();
         assertThat(quotas.connect(new Peer.Named("web", "user 33"))).contains(first);
 
@@ -39,7 +39,7 @@ class QuotasTest {
     }
 
     @Test
-    void aRequestFindsRoomOnceAnotherHasGivenItBack() {
+    void aRequestProceedsWhenAnotherReleasesItsMemory() {
         Quota quota = quotas.connect(new Peer.LocalUser(33)).orElseThrow();
         assertThat(quota.reserve(Wire.MAX_FRAME_BYTES)).isTrue();
         assertThat(quota.reserve(1)).isFalse();

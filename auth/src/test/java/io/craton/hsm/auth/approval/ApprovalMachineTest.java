@@ -71,7 +71,7 @@ final class ApprovalMachineTest {
     }
 
     @Test
-    void nobodyApprovesHisOwnRequestUnderAnyProviderOrSpelling() {
+    void selfApprovalIsRefusedUnderAnyProviderOrSpelling() {
         ask(ID, ALICE, 1);
         for (OperatorId same :
                 List.of(ALICE, new OperatorId("certificate", "alice"), new OperatorId("oidc", " Alice"))) {
@@ -91,7 +91,7 @@ final class ApprovalMachineTest {
     }
 
     @Test
-    void aDenialEndsItWhoeverHasApproved() {
+    void aDenialEndsARequestDespiteApprovals() {
         ask(ID, ALICE, 1);
         accepted(approve(BOB));
         accepted(new ApprovalCommand.Deny(now, ID, CAROL));
@@ -128,7 +128,7 @@ final class ApprovalMachineTest {
     }
 
     @Test
-    void holdsSoManyOfOneOperatorAndSoManyOfAll() {
+    void limitsEntriesPerOperatorAndInTotal() {
         for (int i = 0; i < ApprovalLimits.MAX_REQUESTS; i++) {
             ask("%02x".formatted(i), new OperatorId("ldap", "o" + i / ApprovalLimits.MAX_OPEN_PER_OPERATOR), 1);
         }
@@ -146,7 +146,7 @@ final class ApprovalMachineTest {
     /** For any sequence of commands, no request starts without enough approvals, and none is executed twice. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void carriesOutNothingTwiceAndNothingThatWasNotApproved(long seed) {
+    void executesNothingTwiceAndNothingThatWasNotApproved(long seed) {
         Random random = new Random(seed);
         Model model = new Model();
         for (int i = 0; i < 20_000; i++) {

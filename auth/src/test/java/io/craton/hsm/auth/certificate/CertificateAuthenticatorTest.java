@@ -104,7 +104,7 @@ final class CertificateAuthenticatorTest {
     }
 
     @Test
-    void asksNoAddressThatACertificateNames() throws Exception {
+    void neverContactsAnAddressFromACertificate() throws Exception {
         try (ServerSocketChannel named = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
             Files.writeString(
                     root.file("ca.cnf"), """
@@ -123,7 +123,7 @@ final class CertificateAuthenticatorTest {
     }
 
     @Test
-    void refusesEverybodyWhenARevocationListHasExpired() throws Exception {
+    void refusesEveryoneWhenARevocationListHasExpired() throws Exception {
         X509Certificate alice = root.issue(ALICE, "client");
         Path expired = root.revocationList("-crl_lastupdate", "20250101000000Z", "-crl_nextupdate", "20250201000000Z");
 
@@ -161,7 +161,7 @@ final class CertificateAuthenticatorTest {
     }
 
     @Test
-    void refusesARevocationListThatSomebodyElseSignedInTheIssuersName() throws Exception {
+    void refusesARevocationListThatSomeoneElseSignedInTheIssuersName() throws Exception {
         X509Certificate alice = root.issue(ALICE, "client");
         TestPki impostor = new TestPki(Files.createDirectory(directory.resolve("forged")), "root");
 
@@ -169,7 +169,7 @@ final class CertificateAuthenticatorTest {
     }
 
     @Test
-    void refusesFilesThatAreNoRevocationList() throws Exception {
+    void refusesFilesThatAreNotARevocationList() throws Exception {
         X509Certificate alice = root.issue(ALICE, "client");
         Path garbage = Files.writeString(directory.resolve("garbage.crl"), "not a list");
 

@@ -70,7 +70,7 @@ final class LdapAuthenticatorTest {
     }
 
     @Test
-    void recognisesSomebodyUnderTheNameTheDirectoryWrites() throws Exception {
+    void recognisesSomeoneUnderTheNameTheDirectoryWrites() throws Exception {
         group("cn=officers", "uid=alice");
 
         try (LdapAuthenticator ldap = authenticator(4)) {
@@ -82,7 +82,7 @@ final class LdapAuthenticatorTest {
     }
 
     @Test
-    void tellsWithoutASignInWhetherOneCouldWork() throws Exception {
+    void reportsWithoutASignInWhetherOneCouldWork() throws Exception {
         try (LdapAuthenticator ldap = authenticator(4)) {
             assertThat(ldap.check().works()).isTrue();
             server.delete("ou=groups," + BASE);

@@ -69,7 +69,7 @@ final class OpenLdapIT {
 
     @ParameterizedTest
     @EnumSource
-    void recognisesSomebodyWithNestedGroupsOverEitherKindOfTls(Security security) throws Exception {
+    void recognisesSomeoneWithNestedGroupsOverEitherKindOfTls(Security security) throws Exception {
         try (LdapAuthenticator ldap = new LdapAuthenticator(settings(security, BASE, at(security)))) {
             var alice = Found.of(ldap, "alice", "right-alice").identified();
             assertThat(alice.id()).isEqualTo(new OperatorId("ldap", "alice"));
@@ -97,7 +97,7 @@ final class OpenLdapIT {
     }
 
     @Test
-    void tellsALockedAccountAndAPasswordThatMustBeChangedFromAWrongOne() throws Exception {
+    void distinguishesALockedAccountAndAPasswordThatMustBeChangedFromAWrongOne() throws Exception {
         try (LdapAuthenticator ldap =
                 new LdapAuthenticator(settings(Security.START_TLS, BASE, at(Security.START_TLS)))) {
             for (int i = 0; i < 3; i++) {
@@ -118,7 +118,7 @@ final class OpenLdapIT {
     }
 
     @Test
-    void goesOnToTheNextServerWhenTheFirstIsDead() throws Exception {
+    void continuesToTheNextServerWhenTheFirstIsDead() throws Exception {
         Server dead = new Server("127.0.0.1", FreePorts.take());
         try (LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, dead, at(Security.LDAPS)))) {
             assertThat(Found.of(ldap, "alice", "right-alice").identified().id().name())
@@ -127,7 +127,7 @@ final class OpenLdapIT {
     }
 
     @Test
-    void goesOnAfterTheServerHasStartedAnew() throws Exception {
+    void continuesAfterTheServerHasRestarted() throws Exception {
         Slapd first = new Slapd(directory.resolve("first"), pki, ENTRIES);
         Server gone = new Server("127.0.0.1", first.tlsPort());
         try (LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, gone, at(Security.LDAPS)))) {

@@ -102,7 +102,7 @@ final class OidcAuthenticatorTest {
     }
 
     @Test
-    void tellsWithoutASignInWhetherTheProviderAnswers() {
+    void reportsWithoutASignInWhetherTheProviderAnswers() {
         assertThat(provider.check().words()).contains(fake.issuer().toString());
         assertThat(provider.check().works()).isTrue();
         fake.close();
@@ -193,7 +193,7 @@ final class OidcAuthenticatorTest {
     }
 
     @Test
-    void refusesEverybodyWhenItHasNoKeys() throws Exception {
+    void refusesEveryoneWhenItHasNoKeys() throws Exception {
         fake.keysAreDown(true);
         refusedToken(claims -> fake.signed(claims), Reason.PROVIDER_UNAVAILABLE);
     }
@@ -242,7 +242,7 @@ final class OidcAuthenticatorTest {
     }
 
     @Test
-    void tellsARefusedCodeFromAProviderThatFails() throws Exception {
+    void distinguishesARefusedCodeFromAProviderThatFails() throws Exception {
         OidcAuthenticator.Beginning begun = oidc.begin();
         fake.answer(400, "{\"error\": \"invalid_grant\"}");
         refused(back(begun, Map.of()), Reason.WRONG_CREDENTIALS, "invalid_grant");
@@ -270,7 +270,7 @@ final class OidcAuthenticatorTest {
     }
 
     @Test
-    void refusesAProviderThatCallsItselfSomethingElse() {
+    void refusesAProviderWithAnotherIssuer() {
         fake.callItself("https://another.example");
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(oidc::begin)
@@ -278,7 +278,7 @@ final class OidcAuthenticatorTest {
     }
 
     @Test
-    void readsALogoutTokenAndRefusesWhatIsNone() {
+    void readsALogoutTokenAndRefusesOtherTokens() {
         OidcLogout logout = new OidcLogout(provider);
         assertThat(logout.read(fake.signedLogout(logoutClaims().build())))
                 .isEqualTo(new OidcLogout.Reading.Ended(new EndProviderSessions(

@@ -118,7 +118,7 @@ final class OidcProviderIT {
     }
 
     @Test
-    void goesOnAfterTheProviderHasStartedAnewWithAnotherKey() throws Exception {
+    void continuesAfterTheProviderHasRestartedWithAnotherKey() throws Exception {
         signIn();
         node.close();
         node = startNode("second");
@@ -126,7 +126,7 @@ final class OidcProviderIT {
     }
 
     @Test
-    void endsTheSessionsOfSomebodyWhoSignsOutAtTheProvider() throws Exception {
+    void endsTheSessionsOfSomeoneWhoSignsOutAtTheProvider() throws Exception {
         OidcAuthenticator.Beginning begun = oidc.begin();
         try (TestBrowser browser = new TestBrowser(begun.location())) {
             Identity alice = identified(oidc.identify(confirm(browser, begun)));

@@ -34,7 +34,7 @@ class OperatorRegisterTest {
     private final OperatorRegister register = new OperatorRegister(state, clock);
 
     @Test
-    void listsWhoIsSignedInFromWhereUnderANameThatLeadsToNoToken() {
+    void listsSignInsWithoutRevealingTokens() {
         Octets token = signIn(ANNE);
 
         Entry anne = register.list(Optional.empty(), 10).getFirst();
@@ -52,7 +52,7 @@ class OperatorRegisterTest {
     }
 
     @Test
-    void goesOnAfterAnOperatorAndEndsWithTheLast() {
+    void continuesAfterAnOperatorAndEndsWithTheLast() {
         for (OperatorId id : List.of(BERT, ANNE, new OperatorId("certificate", "zoe"))) {
             signIn(id);
         }
@@ -65,7 +65,7 @@ class OperatorRegisterTest {
     }
 
     @Test
-    void showsALockBesideTheOperatorInWhateverSpellingItCameAbout() {
+    void showsALockNextToTheOperatorForAnySpelling() {
         signIn(ANNE);
         failures(new OperatorId("ldap", "ANNE"), SignInLimits.MAX_NAME_FAILURES - 1);
         Entry almost = register.list(Optional.empty(), 10).getFirst();
@@ -79,7 +79,7 @@ class OperatorRegisterTest {
     }
 
     @Test
-    void listsALockedNameThatNobodyHasAndUnlocksIt() {
+    void listsAndUnlocksALockedNameWithoutAnAccount() {
         OperatorId guessed = new OperatorId("ldap", "root");
         failures(guessed, SignInLimits.MAX_NAME_FAILURES);
         assertThat(register.list(Optional.empty(), 10)).extracting(Entry::id).containsExactly(guessed);

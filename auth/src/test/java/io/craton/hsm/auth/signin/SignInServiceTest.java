@@ -148,7 +148,7 @@ final class SignInServiceTest {
     }
 
     @Test
-    void refusesWhoHasNoListedGroup() {
+    void refusesACallerWithoutAListedGroup() {
         assertRefused(signIn(first, "nora", "nora"), Reason.NO_ROLE);
         assertThat(state.current().sessions()).isEmpty();
     }
@@ -197,7 +197,7 @@ final class SignInServiceTest {
     }
 
     @Test
-    void theBreakGlassAccountIsToldOnceAndEachUseRaisesTheAlarmEvent() throws IOException {
+    void theBreakGlassAccountIsReportedOnceAndEachUseRaisesTheAlarmEvent() throws IOException {
         List<char[]> kept = new ArrayList<>();
         assertThat(BreakGlassAuthenticator.create(state, new SecureRandom(), clock, shown -> {
                     assertThat(state.current().breakGlass())
@@ -255,7 +255,7 @@ final class SignInServiceTest {
     }
 
     @Test
-    void aProviderMayHaveARuleOfItsOwnOnCodesButWhoHasEnrolledIsAsked() {
+    void aProviderMayOverrideTheCodePolicyExceptForEnrolledOperators() {
         assertThat(signIn(first, "olga", SecondFactorPolicy.NONE)).isInstanceOf(SignIn.Accepted.class);
         allowEnrolment();
         SignIn.EnrolmentNeeded needed = (SignIn.EnrolmentNeeded) signIn(first, "olga", "olga");
@@ -268,7 +268,7 @@ final class SignInServiceTest {
     }
 
     @Test
-    void lookingAtASessionDoesNotKeepItAndASweepLetsGoOfIt() {
+    void readingASessionDoesNotExtendItAndASweepRemovesIt() {
         SignIn.Accepted vera = (SignIn.Accepted) signIn(first, "vera", "vera");
         clock.advance(Duration.ofMillis(SessionTerms.DEFAULT.idleMillis() - 1));
         assertThat(second.peek(vera.token())).contains(vera.operator());

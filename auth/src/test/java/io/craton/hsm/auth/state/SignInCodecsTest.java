@@ -57,7 +57,7 @@ final class SignInCodecsTest {
     }
 
     @Test
-    void refuseVersionsFieldsAndKindsTheyDoNotKnow() {
+    void refuseVersionsFieldsAndKindsThatAreUnknown() {
         UnknownFieldSet unknown = UnknownFieldSet.newBuilder()
                 .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                 .build();

@@ -93,7 +93,7 @@ final class SignInMachineTest {
     }
 
     @Test
-    void locksASourceThatTriesManyNamesAndGivesBackOnlyWhatSucceeded() {
+    void locksASourceThatTriesManyNamesAndReturnsOnlyWhatSucceeded() {
         for (int i = 0; i < SignInLimits.MAX_SOURCE_FAILURES; i++) {
             accepted(attempt(new OperatorId("ldap", "guess" + i), HERE));
         }
@@ -120,7 +120,7 @@ final class SignInMachineTest {
     }
 
     @Test
-    void askingAgainInADeviceFlowLocksNobodyOut() {
+    void pollingInADeviceFlowCausesNoLockout() {
         for (int i = 0; i < 2 * SignInLimits.MAX_SOURCE_FAILURES; i++) {
             accepted(new SignInCommand.CountAttempt(now, Optional.empty(), HERE));
             accepted(new SignInCommand.ReturnAttempt(HERE));
@@ -236,7 +236,7 @@ final class SignInMachineTest {
     }
 
     @Test
-    void whoHasASecondFactorDoesNotGetInWithoutIt() {
+    void anEnrolledOperatorNeedsTheSecondFactor() {
         enrol(ALICE, 100);
         refused(open(token(8), ALICE, SecondFactorUse.NOT_REQUIRED), Fault.SECOND_FACTOR_NEEDED);
         refused(open(token(8), BOB, SecondFactorUse.SHOWN), Fault.SECOND_FACTOR_NEEDED);
@@ -245,7 +245,7 @@ final class SignInMachineTest {
     }
 
     @Test
-    void aSignInWaitsForItsCodeOnlySoLong() {
+    void aSignInExpiresWhileWaitingForItsCode() {
         enrol(ALICE, 100);
         accepted(start(token(3), ALICE));
         now += SignInLimits.PENDING_MILLIS;
@@ -297,7 +297,7 @@ final class SignInMachineTest {
     }
 
     @Test
-    void aBreakGlassAccountIsMadeOnceAndEachUseIsAnEvent() {
+    void createsBreakGlassAccountOnceAndRecordsEachUse() {
         refused(open(token(1), BreakGlass.ID, SecondFactorUse.EXEMPT), Fault.BREAK_GLASS);
         accepted(new SignInCommand.CreateBreakGlass(now, VERIFIER));
         refused(new SignInCommand.CreateBreakGlass(now, VERIFIER), Fault.BREAK_GLASS);

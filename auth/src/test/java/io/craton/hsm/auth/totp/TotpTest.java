@@ -68,7 +68,7 @@ final class TotpTest {
     }
 
     @Test
-    void refusesWhatIsNoCode() {
+    void refusesInvalidCode() {
         char[] right = code(Totp.stepAt(NOW));
         char[] wrong = right.clone();
         wrong[5] = wrong[5] == '0' ? '1' : '0';

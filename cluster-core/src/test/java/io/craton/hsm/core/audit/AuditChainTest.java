@@ -38,7 +38,7 @@ class AuditChainTest {
     }
 
     @Test
-    void callsAnApprovedServiceSoOnlyWhereItSucceeded() {
+    void indicatesAnApprovedServiceOnlyAfterSuccess() {
         Act approved = Act.of("Sign").asApproved(true).with(List.of(Act.detail("slot", 3)));
         AuditEntry done = new AuditEntry(TIME, Actor.Itself.NODE, approved, AuditEntry.SUCCESS, "");
         AuditEntry refused = new AuditEntry(TIME, Actor.Itself.NODE, approved, "KEY_HANDLE_INVALID", "");
@@ -67,7 +67,7 @@ class AuditChainTest {
     }
 
     @Test
-    void goesOnFromWhatItWrote() {
+    void continuesFromWhatItWrote() {
         ChainHead.Added first = ChainHead.before("n1").add(sign("ECDSA"));
         ChainHead.Added second = first.head().add(sign("RSA_PKCS"));
         assertThat(ChainHead.before("n1").after(first.line())).isEqualTo(first.head());

@@ -42,7 +42,7 @@ class AuditTreeTest {
     }
 
     @Test
-    void takesAnchorsThatContinueTheirNodesLast() {
+    void acceptsAnchorsThatContinueTheirNodesLast() {
         AuditTree tree = after(joined, anchor("n1", one, 1, 5), anchor("n2", two, 1, 2), anchor("n1", one, 6, 6));
         assertThat(tree.size()).isEqualTo(3);
         assertThat(tree.log("n1").orElseThrow().last()).isEqualTo(6);
@@ -55,7 +55,7 @@ class AuditTreeTest {
     }
 
     @Test
-    void takesARepeatedAnchorOnce() {
+    void acceptsARepeatedAnchorOnce() {
         AuditTreeEvent anchor = anchor("n1", one, 1, 5);
         assertThat(after(joined, anchor, anchor)).isEqualTo(after(joined, anchor));
     }
@@ -74,7 +74,7 @@ class AuditTreeTest {
     }
 
     @Test
-    void believesNobodyWhoSpeaksForAnotherNode() {
+    void rejectsANodeThatImpersonatesAnother() {
         AuditTree tree = after(joined, anchor("n1", one, 1, 5));
         assertThat(after(
                         tree,
@@ -86,7 +86,7 @@ class AuditTreeTest {
     }
 
     @Test
-    void letsANodeBeginAnewWhereAnOperatorSaysSo() {
+    void letsANodeRestartIfConfigured() {
         AuditTree marked = after(joined, anchor("n1", one, 1, 5), anchor("n1", one, 1, 3));
         NoteSigner next = NoteSigner.generate("demo/n1", new SecureRandom());
         AuditTree renewed = after(
@@ -134,7 +134,7 @@ class AuditTreeTest {
     }
 
     @Test
-    void refusesBytesThatAreNoTree() {
+    void refusesBytesThatAreNotATree() {
         byte[] whole = AuditTreeCodec.encode(after(joined, anchor("n1", one, 1, 5)));
         Stream.iterate(0, length -> length + 7)
                 .limit(whole.length / 7)

@@ -87,7 +87,7 @@ class ChainCheckTest {
     }
 
     @Test
-    void namesWhatIsNoRecordOfThisLog() {
+    void namesInvalidRecordOfThisLog() {
         log.set(4, log("n2").get(4));
         log.set(7, new byte[] {'x'});
         assertThat(check(log))
@@ -113,7 +113,7 @@ class ChainCheckTest {
     }
 
     @Test
-    void namesRecordsThatWereWrittenAnewWithAWholeChain() {
+    void namesRecordsThatWereWrittenAgainWithAWholeChain() {
         List<byte[]> forged = new ArrayList<>(log.subList(0, 4));
         ChainHead head = new ChainHead("n1", 4, MerkleHash.ofLeaf(log.get(3)));
         for (int i = 0; i < 5; i++) {

@@ -93,7 +93,7 @@ class MerkleTreeTest {
     }
 
     @Test
-    void provesEveryLeafOfEveryTreeAtItsPlaceAlone() {
+    void provesEveryLeafOfEveryTreeAtItsPlaceOnly() {
         for (int size = 1; size <= MAX_LEAVES; size++) {
             List<Octets> leaves = leaves(size);
             Octets root = root(leaves);

@@ -94,7 +94,7 @@ final class AttributesCodecTest {
     }
 
     @Test
-    void refusesVersionsItDoesNotKnow() {
+    void refusesVersionsThatAreUnknown() {
         for (int version : new int[] {0, 2, -1}) {
             assertCorrupt(AttributeSetProto.newBuilder().setVersion(version).build());
         }
@@ -104,7 +104,7 @@ final class AttributesCodecTest {
     }
 
     @Test
-    void refusesIdsItDoesNotKnow() {
+    void refusesIdsThatAreUnknown() {
         assertCorrupt(set(entry(0).setFlag(true)));
         assertCorrupt(set(entry(99).setFlag(true)));
         assertCorrupt(set(entry(10_000).setFlag(true)));
@@ -115,7 +115,7 @@ final class AttributesCodecTest {
     }
 
     @Test
-    void refusesFieldsItDoesNotKnow() {
+    void refusesFieldsThatAreUnknown() {
         UnknownFieldSet unknown = UnknownFieldSet.newBuilder()
                 .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                 .build();

@@ -45,7 +45,7 @@ final class PersistedIdsTest {
     }
 
     @Test
-    void everyIdLeadsBackToItsName() {
+    void everyIdMapsBackToItsName() {
         assertThat(AttributeType.values())
                 .allSatisfy(type -> assertThat(AttributeType.withId(type.id())).contains(type));
         assertThat(ObjectClass.values())
@@ -68,7 +68,7 @@ final class PersistedIdsTest {
     }
 
     @Test
-    void idsThatNothingHasLeadNowhere() {
+    void unknownIdsMapToNothing() {
         for (int id : new int[] {Integer.MIN_VALUE, -1, 0, 10_000, Integer.MAX_VALUE}) {
             assertThat(AttributeType.withId(id)).isEmpty();
             assertThat(ObjectClass.withId(id)).isEmpty();
@@ -78,7 +78,7 @@ final class PersistedIdsTest {
     }
 
     @Test
-    void anObjectNeedsTheLevelOfItsNewestIdWhereverThatStands() {
+    void anObjectNeedsTheLevelOfItsNewestIdInAnyPosition() {
         Attributes old = Attributes.builder().put(KeyType.AES).build();
         assertThat(PersistedIds.levelOf(old)).isEqualTo(ClusterLevel.LOWEST);
         assertThat(PersistedIds.levelOf(

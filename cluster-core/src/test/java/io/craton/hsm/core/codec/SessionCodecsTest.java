@@ -65,7 +65,7 @@ final class SessionCodecsTest {
     }
 
     @Test
-    void refuseVersionsKindsAndFieldsTheyDoNotKnow() {
+    void refuseVersionsKindsAndFieldsThatAreUnknown() {
         for (int version : new int[] {0, 2, -1}) {
             assertCorrupt(SessionEventProto.newBuilder()
                     .setVersion(version)

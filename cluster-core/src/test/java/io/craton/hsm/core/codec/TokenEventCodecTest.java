@@ -62,7 +62,7 @@ final class TokenEventCodecTest {
     }
 
     @Test
-    void refusesVersionsItDoesNotKnow() {
+    void refusesVersionsThatAreUnknown() {
         for (int version : new int[] {0, 2, -1}) {
             assertCorrupt(event().setVersion(version).setLoggedOut(loggedOut()));
         }
@@ -70,7 +70,7 @@ final class TokenEventCodecTest {
     }
 
     @Test
-    void refusesEventsAndFieldsItDoesNotKnow() {
+    void refusesEventsAndFieldsThatAreUnknown() {
         UnknownFieldSet unknown = UnknownFieldSet.newBuilder()
                 .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                 .build();

@@ -48,7 +48,7 @@ final class TokenStateCodecTest {
     }
 
     @Test
-    void refusesVersionsAndFieldsItDoesNotKnow() {
+    void refusesVersionsAndFieldsThatAreUnknown() {
         for (int version : new int[] {0, 2, -1}) {
             assertCorrupt(proto -> proto.setVersion(version));
         }
@@ -96,7 +96,7 @@ final class TokenStateCodecTest {
     }
 
     @Test
-    void refusesResultsItDoesNotKnow() {
+    void refusesResultsThatAreUnknown() {
         assertCorrupt(proto -> lastResult(proto).clearResult());
         assertCorrupt(proto -> lastResult(proto).setNothing(false));
         assertCorrupt(proto -> lastResult(proto).setTryCounted(false));

@@ -55,7 +55,7 @@ final class TokenStatePartsTest {
     }
 
     @Test
-    void makesPartsThatTogetherAreTheWholeState() {
+    void createsPartsThatTogetherAreTheWholeState() {
         ByteArrayOutputStream together = new ByteArrayOutputStream();
         made(LARGE).forEach(together::writeBytes);
         assertThat(TokenStateCodec.decode(together.toByteArray())).isEqualTo(LARGE);

@@ -45,7 +45,7 @@ class ClusterLevelTest {
     }
 
     @Test
-    void doesNothingWhereItIsThatHighAlready() {
+    void doesNothingIfTheLevelIsAlreadyReached() {
         assertThat(TWO.raiseTo(2, List.of(silent("n1")))).isEqualTo(new Decision.Nothing());
         assertThat(TWO.raiseTo(1, List.of(member("n1", 1)))).isEqualTo(new Decision.Nothing());
     }
@@ -56,7 +56,7 @@ class ClusterLevelTest {
     }
 
     @Test
-    void isFoundedAtWhatAllNodesHaveOnceAllHaveAnswered() {
+    void startsAtTheHighestCommonLevelOnceAllNodesAnswer() {
         assertThat(ClusterLevel.NONE.founding(List.of(member("n1", 3), member("n2", 2))))
                 .hasValue(2);
         assertThat(ClusterLevel.NONE.founding(List.of(member("n1", 3), silent("n2"))))
@@ -81,7 +81,7 @@ class ClusterLevelTest {
     }
 
     @Test
-    void refusesRecordsItDoesNotKnow() {
+    void refusesRecordsThatAreUnknown() {
         for (byte[] bytes : new byte[][] {{}, {2, 0, 0, 0, 2}, {1, 0, 0, 2}, {1, 0, 0, 0, 2, 0}, {1, -1, 0, 0, 0}}) {
             assertThatThrownBy(() -> ClusterLevel.decode(bytes)).isInstanceOf(IllegalArgumentException.class);
         }

@@ -42,7 +42,7 @@ class ClusterKeysTest {
     }
 
     @Test
-    void makesOneKeyAtATime() {
+    void createsOneKeyAtATime() {
         assertThat(ClusterKeys.FOUNDING.begin(ONE, SEALED)).isEqualTo(new Decision.Accepted(new Begun(ONE, SEALED)));
         for (ClusterKeys keys : List.of(BEGUN, STORED)) {
             assertThat(keys.begin(TWO, SEALED)).isEqualTo(new Decision.Refused(Refusal.CHANGE_UNDER_WAY));
@@ -58,7 +58,7 @@ class ClusterKeysTest {
     }
 
     @Test
-    void aNodeSaysOnceThatItHasAKey() {
+    void aNodeReportsOnceThatItHasAKey() {
         assertThat(BEGUN.stored(ONE, "n1")).isEqualTo(new Decision.Accepted(new Stored(ONE, "n1")));
         assertThat(BEGUN.after(new Stored(ONE, "n1")).stored(ONE, "n1")).isEqualTo(new Decision.Nothing());
         assertThat(BEGUN.stored(TWO, "n1")).isEqualTo(new Decision.Nothing());
@@ -74,7 +74,7 @@ class ClusterKeysTest {
     }
 
     @Test
-    void aNodeSaysOnceThatItUsesTheActiveKeyAlone() {
+    void aNodeReportsOnceThatItUsesTheActiveKeyOnly() {
         assertThat(STORED.used(ONE, "n1")).isEqualTo(new Decision.Nothing());
         assertThat(ACTIVE.used(ONE, "n1")).isEqualTo(new Decision.Accepted(new Used(ONE, "n1")));
         assertThat(ACTIVE.after(new Used(ONE, "n1")).used(ONE, "n1")).isEqualTo(new Decision.Nothing());
@@ -84,7 +84,7 @@ class ClusterKeysTest {
     }
 
     @Test
-    void dropsFormerKeysOnlyWhenEveryNodeUsesTheActiveOneAlone() {
+    void dropsFormerKeysOnlyWhenEveryNodeUsesTheActiveOneOnly() {
         assertThat(ACTIVE.after(new Used(ONE, "n2")).finish(NODES, List.of()))
                 .isEqualTo(new Decision.Lacking(List.of("n1", "n3")));
         assertThat(USED.after(new Begun(TWO, SEALED)).finish(NODES, List.of()))
@@ -96,7 +96,7 @@ class ClusterKeysTest {
     }
 
     @Test
-    void beginsTheNextReplacementWithTheKeyThatTheLastOneLeft() {
+    void startsTheNextReplacementWithTheKeyThatTheLastOneLeft() {
         assertThat(FINISHED.kept()).contains(ONE);
         assertThat(FINISHED.active()).isEmpty();
         assertThat(FINISHED.isSuperseded(NODES)).isFalse();
@@ -104,7 +104,7 @@ class ClusterKeysTest {
     }
 
     @Test
-    void tellsTheActiveKeyFromTheComingOne() {
+    void distinguishesTheActiveKeyFromTheComingOne() {
         assertThat(ClusterKeys.FOUNDING.active()).isEmpty();
         assertThat(STORED.active()).isEmpty();
         assertThat(STORED.coming()).isEqualTo(Optional.of(STORED.added().getLast()));
@@ -142,7 +142,7 @@ class ClusterKeysTest {
     }
 
     @Test
-    void refusesRecordsItDoesNotKnow() {
+    void refusesRecordsThatAreUnknown() {
         byte[] state = ClusterKeysCodec.encode(STORED);
         byte[] event = ClusterKeysCodec.encodeEvent(new Begun(ONE, SEALED));
         for (byte[] cut : List.of(new byte[0], Arrays.copyOf(state, state.length - 1), new byte[20_000])) {

@@ -60,12 +60,12 @@ final class LeaseTest {
     }
 
     @Test
-    void aNewLeaderThatKnowsTheSameStateTakesNothingAway() {
+    void aNewLeaderWithTheSameStateRevokesNothing() {
         assertThat(HELD.granted(4, 7, 200)).isEqualTo(new Revision(new HeldLease(4, 7, 200 + D, 0), Entries.KEEP));
     }
 
     @Test
-    void aRevocationInSequenceTakesWhatItNamesAndDoesNotExtendTheLease() {
+    void aRevocationInSequenceRevokesItsTargetAndDoesNotExtendTheLease() {
         assertThat(HELD.revoked(3, 7, 8))
                 .isEqualTo(new Revision(new HeldLease(3, 8, HELD.validUntilNanos(), 0), Entries.DROP_NAMED));
         assertThat(HELD.revoked(5, 7, 8))
@@ -73,7 +73,7 @@ final class LeaseTest {
     }
 
     @Test
-    void aRevocationAfterAMissedOneTakesEverything() {
+    void aRevocationAfterAGapRevokesEverything() {
         assertThat(HELD.revoked(3, 8, 9))
                 .isEqualTo(new Revision(new HeldLease(3, 9, HELD.validUntilNanos(), 0), Entries.DROP_ALL));
     }
@@ -134,7 +134,7 @@ final class LeaseTest {
     }
 
     @Test
-    void aGrantIsNoConfirmationButTheStampTheHolderReportsIs() {
+    void onlyTheStampReportedByTheHolderConfirms() {
         LeaseLedger ledger = quiet("a");
         ledger.granted("a", 5, 0);
         ledger.granted("a", 5, 10);
@@ -144,7 +144,7 @@ final class LeaseTest {
     }
 
     @Test
-    void aLateRequestOrConfirmationTakesNoConfirmationBack() {
+    void aLateMessageDoesNotUndoAConfirmation() {
         LeaseLedger ledger = quiet("a");
         ledger.granted("a", 5, 0);
         ledger.confirmed("a", 7);
@@ -169,7 +169,7 @@ final class LeaseTest {
     }
 
     @Test
-    void aLeaseThatWasGivenBackKeepsNothingWaiting() {
+    void aReleasedLeaseDelaysNothing() {
         LeaseLedger ledger = quiet("a");
         long grant = ledger.granted("a", 5, 0);
         ledger.givenBack("a", grant, 10);
@@ -193,7 +193,7 @@ final class LeaseTest {
     }
 
     @Test
-    void whatIsSettledStaysSettledWhoeverHoldsALeaseLater() {
+    void settledChangesStaySettledForLaterLeaseHolders() {
         LeaseLedger ledger = ledger(0, "a", "b");
         ledger.settled(5);
         ledger.granted("b", 3, 10);
@@ -208,7 +208,7 @@ final class LeaseTest {
     }
 
     @Test
-    void aHolderTakesNoGrantThatItAskedForBeforeItGaveItsLeaseBack() {
+    void aHolderIgnoresGrantsRequestedBeforeItReleasedItsLease() {
         HeldLease given = HELD.givenBack(150).lease();
         assertThat(given.isValidAt(150)).isFalse();
         assertThat(HELD.givenBack(150).entries()).isEqualTo(Entries.DROP_ALL);
@@ -227,7 +227,7 @@ final class LeaseTest {
     }
 
     @Test
-    void aNewLeaderWaitsTheWholeTimeWhereItDoesNotKnowWhoMayHoldALease() {
+    void aNewLeaderWaitsTheWholeTimeIfItDoesNotKnowWhoMayHoldALease() {
         LeaseLedger ledger = new LeaseLedger(_ -> false, 0);
         ledger.granted("a", 5, 10);
         assertThat(ledger.isSettled(5, GRANTED - 1)).isFalse();

@@ -20,7 +20,7 @@ final class SettlementTest {
     private final List<String> told = new ArrayList<>();
 
     @Test
-    void keepsBackWhatShowsTheLossUntilTheHolderHasConfirmed() {
+    void withholdsWhatShowsTheLossUntilTheHolderHasConfirmed() {
         ledger.granted("n3", 4, 0);
         settlement.add(new Revocation(4, 5, List.of(KEY), List.of(), List.of()));
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN, KEY), () -> told.add("gone")))
@@ -35,7 +35,7 @@ final class SettlementTest {
     }
 
     @Test
-    void tellsAtOnceWhatTheLossDoesNotConcern() {
+    void answersUnaffectedRequestsImmediately() {
         ledger.granted("n3", 4, 0);
         settlement.add(new Revocation(4, 5, List.of(KEY), List.of(BOB), List.of(BOB)));
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN, OTHER), () -> told.add("never")))

@@ -120,7 +120,7 @@ class MechanismPolicyTest {
     }
 
     @Test
-    void theSwitchesTakeOutWhatTheyAreNamedAfter() {
+    void eachSwitchDisablesItsAlgorithms() {
         MechanismPolicy strict = new MechanismPolicy(false, false, false, false);
         assertThat(strict.served())
                 .extracting(ServedMechanism::mechanism)
@@ -176,7 +176,7 @@ class MechanismPolicyTest {
     }
 
     @Test
-    void approvedModeAllowsTheTablesKeySizesAlone() {
+    void approvedModeAllowsTheTablesKeySizesOnly() {
         MechanismPolicy approved = MechanismPolicy.APPROVED;
         for (int bits : new int[] {2048, 3072, 4096}) {
             assertThat(approved.allows(Mechanism.SHA256_RSA_PKCS, Operation.SIGN, bits))

@@ -39,7 +39,7 @@ class TlsParameterRulesTest {
     /** Every combination of lengths that is taken, asked for after any other with the same randoms. */
     @ParameterizedTest
     @ValueSource(strings = {"SHA_256", "SHA_384", "SHA_512"})
-    void noVectorTellsSoMuchOfAKeyThatTheRestCouldBeTried(Hash hash) {
+    void ivsNeverRevealEnoughToBruteForceAKey(Hash hash) {
         List<Piece> keys = new ArrayList<>();
         List<Piece> vectors = new ArrayList<>();
         for (int mac = 0; mac <= 64; mac++) {
@@ -70,7 +70,7 @@ class TlsParameterRulesTest {
     }
 
     @Test
-    void anExporterHasALabelThatIsNotOneOfTls() {
+    void anExporterRefusesReservedTlsLabels() {
         assertThat(exports("EXPORTER_DTLS_OVER_SCTP")).isTrue();
         assertThat(exports("key expansion")).isFalse();
         assertThat(exports("master secret")).isFalse();

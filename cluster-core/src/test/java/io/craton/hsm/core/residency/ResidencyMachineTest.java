@@ -80,7 +80,7 @@ class ResidencyMachineTest {
     }
 
     @Test
-    void takesOverASessionThatItKnowsFromElsewhereThoughItIsToldThatItWasOpened() {
+    void takesOverASessionKnownFromAnotherNodeEvenIfReportedAsNew() {
         arrive();
         after(new Event.Listed("here", FIRST, 1, List.of(SESSION)));
         assertThat(after(opened(1))).contains(new Effect.TakeOver(SESSION, copy(1, Optional.of(REQUEST), 1)));
@@ -198,7 +198,7 @@ class ResidencyMachineTest {
     }
 
     @Test
-    void takesLeaveOfEveryTokenThatMayKnowOfIt() {
+    void detachesFromEveryTokenThatMayKnowIt() {
         arrive();
         afterConfirmed(1, SESSION, OTHER);
         assertThat(after(new Event.Left(false)))
@@ -210,7 +210,7 @@ class ResidencyMachineTest {
     }
 
     @Test
-    void tellsTokensWhereTheApplicationHasEnded() {
+    void notifiesTokensWhenTheApplicationEnds() {
         begin();
         after(opened(0));
         assertThat(after(new Event.Left(true)))
@@ -220,7 +220,7 @@ class ResidencyMachineTest {
 
     /** The token may have opened the session, or learned that the application is here, after it received the end. */
     @Test
-    void takesLeaveAgainWhereATokenAnswersAfterTheEnd() {
+    void detachesAgainIfATokenAnswersLate() {
         arrive();
         after(new Event.Left(false));
         List<Event> late = List.of(

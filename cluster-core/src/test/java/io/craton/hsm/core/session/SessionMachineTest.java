@@ -41,7 +41,7 @@ final class SessionMachineTest {
     }
 
     @Test
-    void takesUpAnyEventInAnyStateWithoutFailing() {
+    void appliesAnyEventInAnyStateWithoutFailing() {
         for (long seed = 0; seed < 60; seed++) {
             List<SessionEvent> events =
                     new ArrayList<>(SessionWalk.of(seed, 200).events());
@@ -119,7 +119,7 @@ final class SessionMachineTest {
     }
 
     @Test
-    void takesNoCommandOnceEnded() {
+    void acceptsNoCommandOnceEnded() {
         SessionState ended = done(done(FRESH, create(1, true)), new SessionCommand.End());
         assertThat(ended.objects()).isEmpty();
         List<SessionCommand> all = List.of(

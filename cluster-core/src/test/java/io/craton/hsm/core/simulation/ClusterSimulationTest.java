@@ -22,7 +22,7 @@ final class ClusterSimulationTest {
     private static final long FIRST_SEED = Long.getLong("craton.simulation.first", 1);
 
     @Test
-    void keepsEveryPromiseWhateverGoesWrong() {
+    void keepsAllInvariantsUnderFaults() {
         Tally total = new Tally();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             total.add(run(seed, Set.of()));

@@ -22,7 +22,7 @@ class NodeNamesTest {
     }
 
     @Test
-    void belongToTheNodeWhoseHostTheyNameWhereItHasThatHostAlone() {
+    void belongToTheNodeWithTheirHostIfThatHostIsUnique() {
         assertThat(names("192.0.2.1").belongTo("n1", APART)).isTrue();
         assertThat(names("192.0.2.1").belongTo("n2", APART)).isFalse();
         assertThat(names("127.0.0.1").belongTo("n1", TOGETHER)).isFalse();

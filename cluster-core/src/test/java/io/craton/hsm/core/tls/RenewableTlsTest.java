@@ -110,7 +110,7 @@ class RenewableTlsTest {
     }
 
     @Test
-    void bearsAClockThatIsAMinuteBehindAndNoMore() {
+    void toleratesAtMostOneMinuteOfClockSkew() {
         Instant made = now;
         now = made.minusSeconds(50);
         assertThat(open().current().certificate()).isEqualTo(in(files.certificate()));
@@ -121,7 +121,7 @@ class RenewableTlsTest {
     }
 
     @Test
-    void keepsTheLastGoodOnesAndSaysOnceWhatIsWrong() throws IOException {
+    void keepsTheLastGoodOnesAndReportsOnceWhatIsWrong() throws IOException {
         RenewableTls tls = open();
         X509Certificate first = tls.current().certificate();
         replace(files.privateKey(), authority.issue("other").privateKey());
@@ -203,7 +203,7 @@ class RenewableTlsTest {
     }
 
     @Test
-    void refusesWhatIsOutOfDateAndTakesItWhenItsTimeHasCome() throws IOException {
+    void refusesExpiredAndAcceptsNewlyValidCertificates() throws IOException {
         RenewableTls tls = open();
         X509Certificate first = tls.current().certificate();
         now = now.plus(Duration.ofDays(3));

@@ -44,7 +44,7 @@ final class EncryptionLedgerTest {
     }
 
     @Test
-    void givesOutExactlyWhatThereIsAndThenNothingForEver() {
+    void allocatesExactlyTheBudgetAndNoMore() {
         TokenState state = exhausted(new TokenBuilder().state(), KEY, TokenLimits.MAX_ENCRYPTIONS);
         assertThat(reserve(state, KEY, TokenLimits.MAX_ENCRYPTIONS)).isEqualTo(Decision.refused(Fault.KEY_EXHAUSTED));
         assertThat(reserved(reserve(state, key(2), TokenLimits.MAX_ENCRYPTIONS)).first())
@@ -74,7 +74,7 @@ final class EncryptionLedgerTest {
     }
 
     @Test
-    void neverTakesAKeyForLessUsedThanItIsHoweverManyThereAre() {
+    void neverUndercountsKeyUsesWithManyKeys() {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(7);
         EncryptionLedger ledger = EncryptionLedger.EMPTY;
         Map<Octets, Long> used = new HashMap<>();

@@ -26,7 +26,7 @@ class PinLimitsTest {
     private final Map<ApplicationId, SessionHandle> sessions = new HashMap<>();
 
     @Test
-    void refusesAnOwnerAfterFiveFailuresAndLetsOthersGoOn() {
+    void refusesAnOwnerAfterFiveFailuresAndLetsOthersContinue() {
         failTimes(APP, TokenLimits.MAX_PIN_TRIES_OF_OWNER);
 
         assertThat(attempt(APP)).isEqualTo(Decision.refused(Fault.PIN_LOCKED));
@@ -43,7 +43,7 @@ class PinLimitsTest {
     }
 
     @Test
-    void givesNobodyNewAttemptsWhenSomebodyElseLogsIn() {
+    void aLoginDoesNotResetTheAttemptsOfOthers() {
         for (int i = 0; i < TokenLimits.MAX_PIN_TRIES_OF_OWNER; i++) {
             failTimes(APP, 1);
             logIn(OTHER);
@@ -62,7 +62,7 @@ class PinLimitsTest {
     }
 
     @Test
-    void locksThePinForEverybodyAfterTenFailuresInARow() {
+    void locksThePinForEveryoneAfterTenFailuresInARow() {
         failTimes(APP, TokenLimits.MAX_PIN_TRIES_OF_OWNER);
         failTimes(OTHER, TokenLimits.MAX_PIN_TRIES - TokenLimits.MAX_PIN_TRIES_OF_OWNER - 1);
         assertThat(userPin().isLocked()).isFalse();

@@ -159,7 +159,7 @@ final class TokenMachineTableTest {
     }
 
     @Test
-    void decidesEveryCommandInEveryStateAsTheTableSays() {
+    void decidesEveryCommandInEveryStateAsTheTableSpecifies() {
         String table = states().entrySet().stream()
                 .map(state -> "# " + state.getKey() + "\n"
                         + commands().entrySet().stream()

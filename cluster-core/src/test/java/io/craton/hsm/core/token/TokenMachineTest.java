@@ -51,7 +51,7 @@ final class TokenMachineTest {
     }
 
     @Test
-    void takesUpAnyEventInAnyStateWithoutFailing() {
+    void appliesAnyEventInAnyStateWithoutFailing() {
         for (long seed = 0; seed < 25; seed++) {
             List<TokenEvent> events = new ArrayList<>(TokenWalk.eventsOf(TokenWalk.of(seed, 150)));
             Collections.shuffle(events, new java.util.Random(seed));
@@ -113,7 +113,7 @@ final class TokenMachineTest {
     }
 
     @Test
-    void holdsTheLoginKeyExactlyWhileSomebodyIsLoggedIn() {
+    void holdsTheLoginKeyExactlyWhileSomeoneIsLoggedIn() {
         for (long seed = 0; seed < 25; seed++) {
             assertThat(TokenWalk.of(seed, 300))
                     .allSatisfy(step -> assertThat(step.after().loginKey().isPresent())
@@ -206,7 +206,7 @@ final class TokenMachineTest {
     }
 
     @Test
-    void forgetsAnApplicationForGoodWhenItGoesDuringItsPinCheck() {
+    void forgetsAnApplicationPermanentlyWhenItGoesDuringItsPinCheck() {
         TokenBuilder life = TokenBuilder.ready().withSession(true);
         Cause request = life.next(APP);
         life.done(countUserTry(request));
@@ -216,7 +216,7 @@ final class TokenMachineTest {
     }
 
     @Test
-    void refusesALateCopyOfARequestWhoseResultTheApplicationLetGoOf() {
+    void refusesALateCopyOfARequestWhoseResultWasReleased() {
         TokenBuilder life = TokenBuilder.ready().withSession(true);
         TokenCommand early = create(life.next(APP));
         life.done(early);
@@ -228,7 +228,7 @@ final class TokenMachineTest {
     }
 
     @Test
-    void carriesOutAnEarlierRequestThatComesAfterALaterOne() {
+    void executesAnEarlierRequestThatComesAfterALaterOne() {
         TokenBuilder life = TokenBuilder.ready().withSession(true);
         Cause first = life.next(APP);
         life.done(create(life.next(APP)));
@@ -356,7 +356,7 @@ final class TokenMachineTest {
     }
 
     @Test
-    void anApplicationThatHasEndedIsNowhere() {
+    void anEndedApplicationIsAttachedToNoNode() {
         TokenBuilder life = TokenBuilder.ready().withSession(true).loggedIn(Role.USER);
         life.done(new TokenCommand.Attach(APP, FIRST, "node2"));
         life.done(new TokenCommand.End(APP, "node1"));
@@ -456,7 +456,7 @@ final class TokenMachineTest {
 
     /** Requests with the same number from two applications are different requests. */
     @Test
-    void tellsRequestsOfDifferentApplicationsApart() {
+    void distinguishesRequestsOfDifferentApplications() {
         TokenBuilder life = TokenBuilder.ready().withSession(true);
         life.evolve(new TokenEvent.SessionOpened(cause(OTHER, 50), SessionHandle.of(SLOT, 2), true, "node1"));
         assertThat(life.state().resultOf(new RequestId(OTHER, 50))).isPresent();
@@ -483,7 +483,7 @@ final class TokenMachineTest {
     }
 
     @Test
-    void findsNoResultOfARequestThatWasNotCarriedOut() {
+    void findsNoResultOfARequestThatWasNotExecuted() {
         TokenState state = TokenBuilder.ready().withSession(true).state();
         assertThat(TokenMachine.decide(state, new TokenCommand.FindResult(cause(APP, 60))))
                 .isEqualTo(Decision.unchanged());

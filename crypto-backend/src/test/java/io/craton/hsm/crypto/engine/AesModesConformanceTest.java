@@ -50,7 +50,7 @@ class AesModesConformanceTest {
     }
 
     @Test
-    void encryptsWithAesEcbAsNistSays() {
+    void encryptsWithAesEcbLikeNistVectors() {
         Vectors.run("ACVP AES-ECB", BACKENDS, Vectors.acvp("ACVP-AES-ECB", ""), vector -> {
             if (!vector.group().get("testType").asText().equals("AFT")) {
                 return Vectors.Verdict.notOffered("Monte Carlo tests");
@@ -61,7 +61,7 @@ class AesModesConformanceTest {
     }
 
     @Test
-    void encryptsWithAesCtrAsNistSays() {
+    void encryptsWithAesCtrLikeNistVectors() {
         Vectors.run("ACVP AES-CTR", BACKENDS, Vectors.projections("ACVP-AES-CTR", ""), vector -> {
             if (vector.test().path("payloadLen").asInt() % 8 != 0) {
                 return Vectors.Verdict.notOffered("bits that are no bytes");
@@ -73,7 +73,7 @@ class AesModesConformanceTest {
     }
 
     @Test
-    void sealsWithAesCcmAsWycheproofSays() {
+    void sealsWithAesCcmLikeWycheproofVectors() {
         Vectors.run("Wycheproof AES-CCM", BACKENDS, Vectors.wycheproof("AES-CCM", "AeadTest"), vector -> {
             byte[] plain = vector.bytes("msg");
             byte[] sealed = joined(vector.bytes("ct"), vector.bytes("tag"));
@@ -102,7 +102,7 @@ class AesModesConformanceTest {
     }
 
     @Test
-    void wrapsWithAesKwAndKwpAsWycheproofSays() {
+    void wrapsWithAesKwAndKwpLikeWycheproofVectors() {
         for (String algorithm : List.of("AES-WRAP", "AES-KWP")) {
             Mechanism mechanism = algorithm.equals("AES-KWP") ? Mechanism.AES_KEY_WRAP_KWP : Mechanism.AES_KEY_WRAP;
             Vectors.run("Wycheproof " + algorithm, BACKENDS, Vectors.wycheproof(algorithm, "KeywrapTest"), vector -> {
@@ -124,7 +124,7 @@ class AesModesConformanceTest {
     }
 
     @Test
-    void wrapsWithAesKwAndKwpAsNistSays() {
+    void wrapsWithAesKwAndKwpLikeNistVectors() {
         for (String algorithm : List.of("ACVP-AES-KW", "ACVP-AES-KWP")) {
             Mechanism mechanism = algorithm.endsWith("P") ? Mechanism.AES_KEY_WRAP_KWP : Mechanism.AES_KEY_WRAP;
             Vectors.run("ACVP " + algorithm, BACKENDS, Vectors.acvp(algorithm, ""), vector -> {

@@ -73,7 +73,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void verifiesRsaPkcs1AsWycheproofSays() {
+    void verifiesRsaPkcs1LikeWycheproofVectors() {
         Vectors.run(
                 "Wycheproof RSA PKCS#1 v1.5 verify",
                 Modules.name(MODULE),
@@ -112,7 +112,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void verifiesPssAsWycheproofSays() {
+    void verifiesPssLikeWycheproofVectors() {
         Vectors.run(
                 "Wycheproof RSA-PSS verify",
                 Modules.name(MODULE),
@@ -151,7 +151,7 @@ class ApprovedConformanceTest {
 
     /** Runs a subset, because the FIPS module searches each new modulus for divisors. */
     @Test
-    void verifiesRsaAsNistSays() {
+    void verifiesRsaLikeNistVectors() {
         List<Vectors.Case> cases = new ArrayList<>(Vectors.acvp("RSA", "sigVer"));
         cases.addAll(Vectors.projections("RSA", "sigGen"));
         List<Vectors.Case> covering =
@@ -187,7 +187,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void signsRsaPkcs1AsWycheproofSays() {
+    void signsRsaPkcs1LikeWycheproofVectors() {
         Vectors.run(
                 "Wycheproof RSA PKCS#1 v1.5 sign",
                 Modules.name(MODULE),
@@ -214,7 +214,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void verifiesEcdsaAsWycheproofSays() {
+    void verifiesEcdsaLikeWycheproofVectors() {
         Vectors.run(
                 "Wycheproof ECDSA verify",
                 Modules.name(MODULE),
@@ -242,7 +242,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void verifiesEcdsaAsNistSays() {
+    void verifiesEcdsaLikeNistVectors() {
         List<Vectors.Case> cases = new ArrayList<>(Vectors.acvp("ECDSA", "sigVer"));
         cases.addAll(Vectors.projections("ECDSA", "sigGen"));
         Vectors.run("ACVP ECDSA", Modules.name(MODULE), cases, vector -> {
@@ -276,7 +276,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void unwrapsOaepAsWycheproofSays() {
+    void unwrapsOaepLikeWycheproofVectors() {
         Vectors.run(
                 "Wycheproof RSA-OAEP",
                 Modules.name(MODULE),
@@ -324,7 +324,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void encryptsWithAesCtrAsNistSays() {
+    void encryptsWithAesCtrLikeNistVectors() {
         Vectors.run("ACVP AES-CTR", Modules.name(MODULE), Vectors.projections("ACVP-AES-CTR", ""), vector -> {
             if (vector.test().path("payloadLen").asInt() % 8 != 0
                     || !vector.test().has("iv")) {
@@ -341,7 +341,7 @@ class ApprovedConformanceTest {
     }
 
     @Test
-    void wrapsWithAesKwAndKwpAsWycheproofSays() {
+    void wrapsWithAesKwAndKwpLikeWycheproofVectors() {
         for (String algorithm : List.of("AES-WRAP", "AES-KWP")) {
             Mechanism mechanism = algorithm.equals("AES-KWP") ? Mechanism.AES_KEY_WRAP_KWP : Mechanism.AES_KEY_WRAP;
             Vectors.run(

@@ -52,7 +52,7 @@ public class CipherConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void sealsWithAesGcmAsWycheproofSays(CryptoModule module) {
+    void sealsWithAesGcmLikeWycheproofVectors(CryptoModule module) {
         Vectors.run("Wycheproof AES-GCM", Modules.name(module), Vectors.wycheproof("AES-GCM", "AeadTest"), vector -> {
             int tagBits = vector.group().get("tagSize").asInt();
             byte[] sealed = joined(vector.bytes("ct"), vector.bytes("tag"));
@@ -72,7 +72,7 @@ public class CipherConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void sealsWithAesGcmAsNistSays(CryptoModule module) {
+    void sealsWithAesGcmLikeNistVectors(CryptoModule module) {
         Vectors.run("ACVP AES-GCM", Modules.name(module), Vectors.acvp("ACVP-AES-GCM", ""), vector -> {
             if (vector.group().path("ivGen").asText().equals("internal")) {
                 return Vectors.Verdict.notOffered("initialisation vector of the tested module");
@@ -145,7 +145,7 @@ public class CipherConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void encryptsWithAesCbcPadAsWycheproofSays(CryptoModule module) {
+    void encryptsWithAesCbcPadLikeWycheproofVectors(CryptoModule module) {
         Vectors.run(
                 "Wycheproof AES-CBC-PKCS5",
                 Modules.name(module),
@@ -171,7 +171,7 @@ public class CipherConformanceTest {
     /** NIST's vectors have no padding, so the padding block is removed after encryption and added before decryption. */
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void encryptsWithAesCbcAsNistSays(CryptoModule module) {
+    void encryptsWithAesCbcLikeNistVectors(CryptoModule module) {
         Vectors.run("ACVP AES-CBC", Modules.name(module), Vectors.acvp("ACVP-AES-CBC", ""), vector -> {
             if (!vector.group().get("testType").asText().equals("AFT")) {
                 return Vectors.Verdict.notOffered("Monte Carlo tests");

@@ -132,7 +132,7 @@ class CurveConformanceTest {
 
     @ParameterizedTest
     @EnumSource
-    void findsThePointAndAgreesAsTheRfcSays(Known known) {
+    void findsThePointAndAgreesAsTheRfcSpecifies(Known known) {
         byte[] point = known.point.toByteArray();
         KeyImport imported = imported(MODULE, known.curve, known.scalar.toByteArray());
         imported.material().orElseThrow().close();
@@ -169,7 +169,7 @@ class CurveConformanceTest {
     /** The public keys are SubjectPublicKeyInfos; only the point is passed to the token. */
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void agreesAsWycheproofSays(CryptoModule module) {
+    void agreesLikeWycheproofVectors(CryptoModule module) {
         Vectors.run("Wycheproof ECDH", Modules.name(module), Vectors.wycheproof("ECDH", "EcdhTest"), vector -> {
             Optional<EcCurve> curve = SignatureConformanceTest.curve(
                     module, vector.group().get("curve").asText());

@@ -45,7 +45,7 @@ class DerivationConformanceTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SHA_1", "SHA_256", "SHA_384", "SHA_512"})
-    void derivesFromPasswordsAsWycheproofSays(Hash hash) {
+    void derivesFromPasswordsLikeWycheproofVectors(Hash hash) {
         String name = "PBKDF2-HMAC" + hash.standardName().replace("-", "");
         Vectors.run("Wycheproof " + name, BACKENDS, Vectors.wycheproof(name, "PbkdfTest"), vector -> {
             int iterations = vector.test().get("iterationCount").asInt();
@@ -64,7 +64,7 @@ class DerivationConformanceTest {
     }
 
     @Test
-    void derivesFromPasswordsAsNistSays() {
+    void derivesFromPasswordsLikeNistVectors() {
         Vectors.run("ACVP PBKDF", BACKENDS, Vectors.acvp("PBKDF", ""), vector -> {
             if (!vector.group().get("hmacAlg").asText().equals("SHA2-224")) {
                 return Vectors.Verdict.notOffered("another hash than SHA-224");
@@ -84,7 +84,7 @@ class DerivationConformanceTest {
     /** The result is the same whether the salt is passed as data or as a key. */
     @ParameterizedTest
     @EnumSource(names = {"SHA_1", "SHA_256", "SHA_384", "SHA_512"})
-    void derivesWithHkdfAsWycheproofSays(Hash hash) {
+    void derivesWithHkdfLikeWycheproofVectors(Hash hash) {
         String name = "HKDF-" + hash.standardName();
         Vectors.run("Wycheproof " + name, BACKENDS, Vectors.wycheproof(name, "HkdfTest"), vector -> {
             int size = vector.test().get("size").asInt();
@@ -107,7 +107,7 @@ class DerivationConformanceTest {
     }
 
     @Test
-    void ciphertextStealingGivesBackWhatItEncryptedAtEveryLength() {
+    void ciphertextStealingReturnsWhatItEncryptedAtEveryLength() {
         Mechanism mechanism = Mechanism.AES_CTS;
         MechanismParameters iv = new MechanismParameters.Iv(Octets.wrap(new byte[16]));
         byte[] data =

@@ -24,7 +24,7 @@ class MacTimingTest {
      * of that size.
      */
     @Test
-    void takesNoOtherTimeForAMacThatIsNearlyRight() {
+    void comparesMacsInConstantTime() {
         CryptoModule module = Modules.jdk();
         try (UsableKey key = OperationsTest.secretKey(module, KeyType.GENERIC_SECRET, 32)) {
             byte[] right = mac(module, key);

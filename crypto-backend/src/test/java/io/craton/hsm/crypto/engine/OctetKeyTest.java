@@ -81,7 +81,7 @@ class OctetKeyTest {
     /** Skips the slow SLH-DSA parameter sets, which take seconds to sign. The conformance vectors cover their keys. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "SLH_DSA_.*S")
-    void aPairOfEverySetComesBackFromItsAttributesAndFromPkcs8(ParameterSet set) {
+    void everyParameterSetRoundTripsThroughAttributesAndPkcs8(ParameterSet set) {
         Pair pair = generated(set);
         Map<AttributeType, Secret> material = exported(pair);
         assertThat(material).containsKey(AttributeType.VALUE);
@@ -169,7 +169,7 @@ class OctetKeyTest {
     @EnumSource(
             value = Mechanism.class,
             names = {"EDDSA", "ML_DSA", "HASH_ML_DSA", "HASH_ML_DSA_SHAKE256", "SLH_DSA", "HASH_SLH_DSA_SHA384"})
-    void aSignatureHoldsForItsContextAloneAndInParts(Mechanism mechanism) throws Exception {
+    void aSignatureIsBoundToItsContextInMultiPartMode(Mechanism mechanism) throws Exception {
         Pair pair =
                 generated(Objects.requireNonNull(SAMPLES.get(mechanism.keyType().orElseThrow())));
         byte[] data = mechanism.isMultiPart()
@@ -249,7 +249,7 @@ class OctetKeyTest {
     }
 
     @Test
-    void bothSidesOfAnAgreementDeriveTheSameAndAPublicValueThatLeadsNowhereIsRefused() {
+    void bothSidesDeriveTheSameSecretAndInvalidPublicValuesAreRefused() {
         Pair own = generated(ParameterSet.X25519);
         Pair other = generated(ParameterSet.X25519);
         Secret here = done(MODULE.derive(own.privateKey(), Mechanism.ECDH1_DERIVE, toward(other), 20));

@@ -134,7 +134,7 @@ public class OperationsTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void tellsAWrongSignatureFromOneOfWrongLength(CryptoModule module) {
+    void distinguishesAWrongSignatureFromOneOfWrongLength(CryptoModule module) {
         byte[] data = bytes(32);
         try (UsableKey rsa = rsa(module, ObjectClass.PUBLIC_KEY);
                 UsableKey ec = p256(module, ObjectClass.PUBLIC_KEY);
@@ -244,7 +244,7 @@ public class OperationsTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void takesTheSameIvTwiceInARowSinceItIsTheCallersToChoose(CryptoModule module) {
+    void acceptsTheSameIvTwiceInARowSinceItIsTheCallersToChoose(CryptoModule module) {
         try (UsableKey key = secretKey(module, KeyType.AES, 32)) {
             byte[] first = done(module.encrypt(key, Mechanism.AES_GCM, gcm(IV, 128), bytes(20), 0, 20));
             byte[] second = done(module.encrypt(key, Mechanism.AES_GCM, gcm(IV, 128), bytes(20), 0, 20));
@@ -309,7 +309,7 @@ public class OperationsTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void decryptsNoNumberThatHidesNothing(CryptoModule module) {
+    void refusesTrivialCiphertexts(CryptoModule module) {
         try (UsableKey key = rsa(module, ObjectClass.PRIVATE_KEY)) {
             BigInteger modulus = ((RSAKey) key.key()).getModulus();
             for (BigInteger number :
@@ -356,7 +356,7 @@ public class OperationsTest {
     }
 
     @Test
-    void refusesKeysOfAnotherTypeOrClassAndOperationsTheMechanismHasNot() {
+    void refusesWrongKeyTypesAndUnsupportedOperations() {
         CryptoModule module = Modules.all();
         try (UsableKey own = rsa(module, ObjectClass.PRIVATE_KEY);
                 UsableKey other = rsa(module, ObjectClass.PUBLIC_KEY);
@@ -383,7 +383,7 @@ public class OperationsTest {
     }
 
     @Test
-    void refusesToLoadWhatIsNoKey() {
+    void refusesToLoadInvalidKey() {
         CryptoModule module = Modules.all();
         assertThat(module.load(ObjectClass.DATA, KeyType.AES, Attributes.NONE, Optional.empty()))
                 .isEqualTo(no(Fault.KEY_HANDLE_INVALID));

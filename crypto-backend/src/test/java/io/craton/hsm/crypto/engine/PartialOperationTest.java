@@ -51,7 +51,7 @@ class PartialOperationTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void partsGiveWhatTheWholeGives(CryptoModule module) {
+    void multiPartMatchesSinglePart(CryptoModule module) {
         byte[] data = OperationsTest.bytes(500);
         try (UsableKey aes = OperationsTest.secretKey(module, KeyType.AES, 32);
                 UsableKey mac = OperationsTest.secretKey(module, KeyType.GENERIC_SECRET, 20);
@@ -163,7 +163,7 @@ class PartialOperationTest {
     }
 
     @Test
-    void aSignatureInTheMakingVerifiesNothing() {
+    void aSigningOperationCannotVerify() {
         CryptoModule module = Modules.all();
         try (UsableKey key = OperationsTest.p256(module, ObjectClass.PRIVATE_KEY)) {
             PartialOperation operation = done(module.begin(Operation.SIGN, Mechanism.ECDSA_SHA256, NONE, key));

@@ -77,7 +77,7 @@ class RsaPaddingConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void verifiesPssAsWycheproofSays(CryptoModule module) {
+    void verifiesPssLikeWycheproofVectors(CryptoModule module) {
         Vectors.run(
                 "Wycheproof RSA-PSS verify",
                 Modules.name(module),
@@ -113,7 +113,7 @@ class RsaPaddingConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void verifiesPssAsNistSays(CryptoModule module) {
+    void verifiesPssLikeNistVectors(CryptoModule module) {
         List<Vectors.Case> cases = new ArrayList<>(Vectors.acvp("RSA", "sigVer"));
         cases.addAll(Vectors.projections("RSA", "sigGen"));
         Vectors.run("ACVP RSA-PSS", Modules.name(module), cases, vector -> {
@@ -142,7 +142,7 @@ class RsaPaddingConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void decryptsOaepAsWycheproofSays(CryptoModule module) {
+    void decryptsOaepLikeWycheproofVectors(CryptoModule module) {
         Vectors.run(
                 "Wycheproof RSA-OAEP",
                 Modules.name(module),
@@ -183,7 +183,7 @@ class RsaPaddingConformanceTest {
      */
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void decryptsPkcs1AsWycheproofSaysAndTellsNothingOfWrongPaddings(CryptoModule module) {
+    void decryptsPkcs1LikeWycheproofVectorsAndRevealsNothingAboutWrongPaddings(CryptoModule module) {
         Vectors.run(
                 "Wycheproof RSA PKCS#1 v1.5 decrypt",
                 Modules.name(module),
@@ -210,7 +210,7 @@ class RsaPaddingConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void signsWithoutPaddingAsNistSays(CryptoModule module) {
+    void signsWithoutPaddingLikeNistVectors(CryptoModule module) {
         Vectors.run(
                 "ACVP RSA signature primitive",
                 Modules.name(module),

@@ -151,7 +151,7 @@ class SignatureConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void verifiesRsaPkcs1AsWycheproofSays(CryptoModule module) {
+    void verifiesRsaPkcs1LikeWycheproofVectors(CryptoModule module) {
         Vectors.run(
                 "Wycheproof RSA PKCS#1 v1.5 verify",
                 Modules.name(module),
@@ -175,7 +175,7 @@ class SignatureConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void signsRsaPkcs1AsWycheproofSays(CryptoModule module) {
+    void signsRsaPkcs1LikeWycheproofVectors(CryptoModule module) {
         Vectors.run(
                 "Wycheproof RSA PKCS#1 v1.5 sign",
                 Modules.name(module),
@@ -204,7 +204,7 @@ class SignatureConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void verifiesFixedWidthEcdsaAsWycheproofSays(CryptoModule module) {
+    void verifiesFixedWidthEcdsaLikeWycheproofVectors(CryptoModule module) {
         Vectors.run(
                 "Wycheproof ECDSA P1363 verify",
                 Modules.name(module),
@@ -218,7 +218,7 @@ class SignatureConformanceTest {
      */
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void verifiesDerEcdsaAsWycheproofSays(CryptoModule module) {
+    void verifiesDerEcdsaLikeWycheproofVectors(CryptoModule module) {
         Vectors.run(
                 "Wycheproof ECDSA DER verify",
                 Modules.name(module),
@@ -263,7 +263,7 @@ class SignatureConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void verifiesRsaPkcs1AsNistSays(CryptoModule module) {
+    void verifiesRsaPkcs1LikeNistVectors(CryptoModule module) {
         List<Vectors.Case> cases = new ArrayList<>(Vectors.acvp("RSA", "sigVer"));
         cases.addAll(Vectors.projections("RSA", "sigGen"));
         Vectors.run("ACVP RSA PKCS#1 v1.5", Modules.name(module), cases, vector -> {
@@ -290,7 +290,7 @@ class SignatureConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void verifiesEcdsaAsNistSays(CryptoModule module) {
+    void verifiesEcdsaLikeNistVectors(CryptoModule module) {
         List<Vectors.Case> cases = new ArrayList<>(Vectors.acvp("ECDSA", "sigVer"));
         cases.addAll(Vectors.projections("ECDSA", "sigGen"));
         cases.addAll(Vectors.projections("DetECDSA", "sigGen"));
@@ -322,7 +322,7 @@ class SignatureConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("importing")
-    void takesPointsAsNistSays(CryptoModule module) {
+    void acceptsPointsLikeNistVectors(CryptoModule module) {
         Vectors.run("ACVP ECDSA key verification", Modules.name(module), Vectors.acvp("ECDSA", "keyVer"), vector -> {
             EcCurve curve = curve(module, vector.group().get("curve").asText()).orElse(null);
             if (curve == null) {
@@ -342,7 +342,7 @@ class SignatureConformanceTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("importing")
-    void findsThePublicPointOfAPrivateValueAsNistSays(CryptoModule module) {
+    void findsThePublicPointOfAPrivateValueLikeNistVectors(CryptoModule module) {
         Vectors.run("ACVP ECDSA key pairs", Modules.name(module), Vectors.projections("ECDSA", "keyGen"), vector -> {
             EcCurve curve = curve(module, vector.group().get("curve").asText()).orElse(null);
             if (curve == null) {

@@ -55,7 +55,7 @@ class TlsPrfTest {
     }
 
     @Test
-    void keysFollowFromTheMasterSecretAsNistHasIt() {
+    void derivesKeysFromTheMasterSecretLikeNistVectors() {
         assertThat(derived(
                         Mechanism.TLS12_KEY_AND_MAC_DERIVE,
                         new MechanismParameters.TlsKeys(Hash.SHA_256, RANDOMS, 20, 16, 0),
@@ -64,7 +64,7 @@ class TlsPrfTest {
     }
 
     @Test
-    void anExporterTellsAnEmptyContextFromNone() {
+    void anExporterDistinguishesAnEmptyContextFromNone() {
         Octets label = Octets.ofHex("4558504f52544552");
         String without =
                 derived(Mechanism.TLS_KDF, new MechanismParameters.TlsExport(Hash.SHA_256, label, RANDOMS, null), 40);
@@ -74,7 +74,7 @@ class TlsPrfTest {
     }
 
     @Test
-    void theClientsFinishedIsNotTheServersAndComesInPartsToo() {
+    void derivesDistinctFinishedMessagesInMultiPartMode() {
         MechanismParameters byClient = new MechanismParameters.TlsFinished(Hash.SHA_256, 12, false);
         MechanismParameters byServer = new MechanismParameters.TlsFinished(Hash.SHA_256, 12, true);
         try (UsableKey key = master()) {

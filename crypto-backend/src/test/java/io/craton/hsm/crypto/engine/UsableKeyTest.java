@@ -174,7 +174,7 @@ class UsableKeyTest {
     }
 
     @Test
-    void saysNothingOfItselfButWhatItIs() {
+    void toStringRevealsOnlyItsType() {
         try (UsableKey key = OperationsTest.secretKey(Modules.all(), KeyType.AES, 32)) {
             assertThat(key.toString()).isEqualTo("UsableKey[SECRET_KEY, AES, 256 bits, jdk]");
             assertThat(Set.of(key.key().toString())).containsExactly("SecretBackedKey[AES]");

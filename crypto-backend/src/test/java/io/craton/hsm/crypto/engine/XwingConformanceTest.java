@@ -69,7 +69,7 @@ class XwingConformanceTest {
 
     /** An all-zero X25519 result is not an error: ML-KEM still protects the secret (section 5.5). */
     @Test
-    void aCiphertextWhoseCurveHalfLeadsNowhereHasASecretLikeAnyOther() throws GeneralSecurityException {
+    void derivesASecretFromACiphertextWithAnInvalidCurvePoint() throws GeneralSecurityException {
         byte[] seed = new byte[32];
         OctetKey.Decapsulating own = (OctetKey.Decapsulating) BACKEND.octetKey("XWING", seed);
         byte[] ciphertext = ((OctetKey.Encapsulating) BACKEND.octetPublicKey("XWING", own.publicValue()))

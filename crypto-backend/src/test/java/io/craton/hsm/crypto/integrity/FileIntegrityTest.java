@@ -32,7 +32,7 @@ class FileIntegrityTest {
     }
 
     @Test
-    void tellsFilesThatAreAsTheyWereFromOthers() throws Exception {
+    void distinguishesFilesThatAreAsTheyWereFromOthers() throws Exception {
         Path intact = file("whole.jar");
         Path changed = file("changed.jar");
         Path lost = file("lost.jar");
@@ -50,7 +50,7 @@ class FileIntegrityTest {
     }
 
     @Test
-    void tellsSignedFilesFromOthers() throws Exception {
+    void distinguishesSignedFilesFromOthers() throws Exception {
         Path intact = file("whole.jar");
         Path changed = file("changed.jar");
         Path unknown = file("unknown.jar");

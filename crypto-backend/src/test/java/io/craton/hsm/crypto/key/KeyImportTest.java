@@ -66,7 +66,7 @@ class KeyImportTest {
     }
 
     @Test
-    void takesAnRsaKeyWithAllItsNumbers() {
+    void acceptsAnRsaKeyWithAllItsNumbers() {
         Outcome<KeyImport> imported = importRsa(
                 rsaAttributes(),
                 rsaMaterial(
@@ -92,7 +92,7 @@ class KeyImportTest {
     }
 
     @Test
-    void factorsTheModulusWhereThePrimesAreMissing() throws Exception {
+    void factorsTheModulusIfThePrimesAreMissing() throws Exception {
         byte[] pkcs8 = materialOf(importRsa(rsaAttributes(), rsaMaterial(RsaEncoding.Field.PRIVATE_EXPONENT)));
         byte[] prime = RsaEncoding.field(pkcs8, RsaEncoding.Field.PRIME_1);
         assertThat(Octets.wrap(prime))
@@ -172,7 +172,7 @@ class KeyImportTest {
     }
 
     @Test
-    void takesAnRsaPublicKeyWithLeadingZerosAndDropsThem() {
+    void acceptsAnRsaPublicKeyWithLeadingZerosAndDropsThem() {
         byte[] modulus = rsa(RsaEncoding.Field.MODULUS);
         byte[] padded = new byte[modulus.length + 2];
         System.arraycopy(modulus, 0, padded, 2, modulus.length);
@@ -207,7 +207,7 @@ class KeyImportTest {
     }
 
     @Test
-    void takesAnEcPointBareOrInAnOctetStringAndCompressed() {
+    void acceptsAnEcPointBareOrInAnOctetStringAndCompressed() {
         byte[] compressed = Arrays.copyOf(POINT, 33);
         compressed[0] = (byte) (2 + (POINT[64] & 1));
         for (Octets given : new Octets[] {Octets.wrap(POINT), EcCurve.ecPoint(POINT), EcCurve.ecPoint(compressed)}) {
@@ -265,7 +265,7 @@ class KeyImportTest {
     }
 
     @Test
-    void takesAPrivateScalarAndGivesItBack() {
+    void roundTripsAPrivateScalar() {
         byte[] scalar = KnownAnswerData.bytes(KnownAnswerData.P256_SCALAR);
         KeyImport imported = done(importScalar(ec(Octets.wrap(POINT)), scalar.clone()));
         try (Secret material = imported.material().orElseThrow();
@@ -277,7 +277,7 @@ class KeyImportTest {
     }
 
     @Test
-    void takesTheSmallestAndTheLargestScalarAndNothingBeyond() {
+    void acceptsTheSmallestAndTheLargestScalarAndNothingBeyond() {
         Attributes template =
                 ec(Octets.EMPTY).toBuilder().remove(AttributeType.EC_POINT).build();
         byte[] order = Der.minimal(EcCurve.of(NamedCurve.P_256).order().toByteArray());
@@ -303,7 +303,7 @@ class KeyImportTest {
     }
 
     @Test
-    void takesSecretKeysOfTheRightSizes() {
+    void acceptsSecretKeysOfTheRightSizes() {
         for (int bytes : new int[] {16, 24, 32}) {
             KeyImport imported = done(importSecret(KeyType.AES, Attributes.NONE, bytes));
             assertThat(imported.facts().number(AttributeType.VALUE_LEN)).hasValue((long) bytes);

@@ -52,7 +52,7 @@ class KeyPairFactoryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2048, 3072, 4096})
-    void makesRsaPairsWhoseFactsAnyoneCanRead(int bits) throws Exception {
+    void createsRsaPairsWhoseFactsAnyoneCanRead(int bits) throws Exception {
         GeneratedKeyPair pair = done(rsa(Modules.awslc(), bits, F4));
         try (Secret material = pair.privateMaterial()) {
             assertThat(pair.publicFacts().number(AttributeType.MODULUS_BITS)).hasValue((long) bits);
@@ -74,7 +74,7 @@ class KeyPairFactoryTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("backends")
-    void makesEcPairsThatEveryBackendUses(CryptoModule module) throws Exception {
+    void createsEcPairsThatEveryBackendUses(CryptoModule module) throws Exception {
         for (EcCurve curve :
                 List.of(EcCurve.of(NamedCurve.P_256), EcCurve.of(NamedCurve.P_384), EcCurve.of(NamedCurve.P_521))) {
             GeneratedKeyPair pair = done(ec(module, curve.name().ecParams()));
@@ -136,7 +136,7 @@ class KeyPairFactoryTest {
     }
 
     @Test
-    void makesAPairWithAnExponentThatOnlyOneBackendTakes() {
+    void createsAPairWithAnExponentThatOnlyOneBackendTakes() {
         Octets exponent = Octets.ofHex("0100000001");
         GeneratedKeyPair pair = done(rsa(Modules.all(), 2048, exponent));
         assertThat(pair.publicFacts().bytes(AttributeType.PUBLIC_EXPONENT)).hasValue(exponent);
@@ -145,7 +145,7 @@ class KeyPairFactoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void makesAndImportsKeysOnEachCurveWhereABackendHasIt(NamedCurve name) {
+    void createsAndImportsKeysOnEachCurveIfABackendHasIt(NamedCurve name) {
         EcCurve curve = EcCurve.of(name);
         for (CryptoModule module : List.of(Modules.jdk(), Modules.awslc(), Modules.all())) {
             Attributes template = Attributes.builder()
@@ -202,7 +202,7 @@ class KeyPairFactoryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {16, 24, 32})
-    void makesAesKeysThatDiffer(int bytes) {
+    void createsAesKeysThatDiffer(int bytes) {
         try (Secret one = done(Modules.all().generateSecretKey(KeyType.AES, bytes));
                 Secret other = done(Modules.all().generateSecretKey(KeyType.AES, bytes))) {
             assertThat(one.length()).isEqualTo(bytes);
@@ -218,7 +218,7 @@ class KeyPairFactoryTest {
     }
 
     @Test
-    void makesGenericSecretsFromOneByteTo512() {
+    void createsGenericSecretsFromOneByteTo512() {
         for (int bytes : new int[] {1, 512}) {
             try (Secret secret = done(Modules.all().generateSecretKey(KeyType.GENERIC_SECRET, bytes))) {
                 assertThat(secret.length()).isEqualTo(bytes);

@@ -40,7 +40,7 @@ class SecretMemoryTest {
     }
 
     @Test
-    void holdsWhatItTookAndWipesTheSource() {
+    void copiesTheSecretAndWipesTheSource() {
         byte[] source = bytes(1217, 1);
         try (Secret secret = memory.take(source)) {
             assertThat(source).containsOnly(0);
@@ -119,7 +119,7 @@ class SecretMemoryTest {
     }
 
     @Test
-    void goesOnWithoutLockedMemoryOnlyWhereItIsAllowedTo() throws Exception {
+    void continuesWithoutLockedMemoryOnlyIfItIsAllowedTo() throws Exception {
         // Root can lock memory regardless of the limit, unless that capability is dropped.
         assertThat(probe("ulimit -l 0; [ \"$(id -u)\" != 0 ] || set -- setpriv --bounding-set=-ipc_lock \"$@\""))
                 .contains("refused: mlock of " + SecretMemory.SLAB_BYTES + " bytes failed")
@@ -157,7 +157,7 @@ class SecretMemoryTest {
     }
 
     @Test
-    void takesTheLargestSecretAndRefusesOneByteMore() {
+    void acceptsTheLargestSecretAndRefusesOneByteMore() {
         try (Secret secret = memory.take(bytes(SecretMemory.MAX_SECRET_BYTES, 1))) {
             assertThat(secret.length()).isEqualTo(SecretMemory.MAX_SECRET_BYTES);
         }

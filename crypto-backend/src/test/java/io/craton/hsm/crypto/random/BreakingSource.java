@@ -21,7 +21,7 @@ public final class BreakingSource {
         return new Generators(() -> this::read, new byte[0]);
     }
 
-    public void befall(Fault next) {
+    public void inject(Fault next) {
         fault = next;
     }
 

@@ -40,7 +40,7 @@ class GeneratorsTest {
     }
 
     @Test
-    void givesNoTwoThreadsTheSame() {
+    void neverReturnsTheSameValueToTwoThreads() {
         Set<Long> seen = ConcurrentHashMap.newKeySet();
         long different = IntStream.range(0, 20_000)
                 .parallel()
@@ -51,12 +51,12 @@ class GeneratorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"STUCK", "REPEATING"})
-    void givesNothingEverAgainOnceItsSourceHasFailed(BreakingSource.Fault fault) {
+    void failsPermanentlyAfterItsSourceFails(BreakingSource.Fault fault) {
         BreakingSource source = new BreakingSource();
         Generators generators = source.generators();
         some(generators, 32);
         assertThat(generators.failure()).isNull();
-        source.befall(fault);
+        source.inject(fault);
         byte[] target = {1, 2, 3};
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 3; i++) {
@@ -66,7 +66,7 @@ class GeneratorsTest {
                 .isInstanceOf(RandomFailureException.class);
         assertThat(target).containsOnly(0);
         assertThat(generators.failure()).startsWith("the entropy source");
-        source.befall(BreakingSource.Fault.NONE);
+        source.inject(BreakingSource.Fault.NONE);
         assertThatThrownBy(() -> some(generators, 1)).isInstanceOf(RandomFailureException.class);
     }
 

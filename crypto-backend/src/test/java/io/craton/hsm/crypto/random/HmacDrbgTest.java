@@ -16,7 +16,7 @@ class HmacDrbgTest {
     }
 
     @Test
-    void refusesToGoOnWithoutAReseedAfterTheLastRequest() {
+    void refusesToContinueWithoutAReseedAfterTheLastRequest() {
         HmacDrbg drbg = new HmacDrbg(ENTROPY, NOTHING, NOTHING, 2);
         generate(drbg);
         generate(drbg);
@@ -27,7 +27,7 @@ class HmacDrbgTest {
     }
 
     @Test
-    void givesAtMostOneRequestsWorthAtOnce() {
+    void returnsAtMostTheRequestLimit() {
         HmacDrbg drbg = new HmacDrbg(ENTROPY, NOTHING, NOTHING);
         byte[] target = new byte[HmacDrbg.MAX_REQUEST_BYTES + 1];
         drbg.generate(target, 0, HmacDrbg.MAX_REQUEST_BYTES);

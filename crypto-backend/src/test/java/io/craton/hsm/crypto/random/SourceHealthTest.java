@@ -51,7 +51,7 @@ class SourceHealthTest {
     }
 
     @Test
-    void takesTenMillionGoodSamples() {
+    void acceptsTenMillionGoodSamples() {
         Random random = new Random(SEED);
         byte[] samples = new byte[10_000_000];
         random.nextBytes(samples);

@@ -49,14 +49,14 @@ class ClusterKeyTest {
     }
 
     @Test
-    void saysWhichFileIsMissing() {
+    void reportsWhichFileIsMissing() {
         assertThatThrownBy(() -> ClusterKey.load(directory.resolve("none")))
                 .isInstanceOf(ClusterKeyException.class)
                 .hasMessageContaining("no cluster key file");
     }
 
     @Test
-    void saysThatADirectoryIsNoKeyFile() throws IOException {
+    void reportsThatADirectoryIsNoKeyFile() throws IOException {
         Path folder = Files.createDirectory(
                 directory.resolve("folder"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

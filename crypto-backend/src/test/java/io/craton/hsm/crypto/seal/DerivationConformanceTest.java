@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the two key derivation functions that sealing uses against Wycheproof. */
 class DerivationConformanceTest {
     @Test
-    void derivesWithPbkdf2AsWycheproofSays() {
+    void derivesWithPbkdf2LikeWycheproofVectors() {
         Vectors.run(
                 "Wycheproof PBKDF2-HMAC-SHA256",
                 "own code",
@@ -28,7 +28,7 @@ class DerivationConformanceTest {
     }
 
     @Test
-    void derivesWithHkdfAsWycheproofSays() {
+    void derivesWithHkdfLikeWycheproofVectors() {
         Vectors.run("Wycheproof HKDF-SHA-256", "own code", Vectors.wycheproof("HKDF-SHA-256", "HkdfTest"), vector -> {
             if (!vector.text("result").equals("valid")) {
                 return Vectors.Verdict.notOffered("output too long");

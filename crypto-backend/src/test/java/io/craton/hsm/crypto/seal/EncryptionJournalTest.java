@@ -89,7 +89,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void hasEveryEncryptionOnTheDiskBeforeItIsMade() throws Exception {
+    void persistsEveryEncryptionBeforeItHappens() throws Exception {
         try (EncryptionJournalFile file = EncryptionJournalFile.open(path)) {
             EncryptionLimit.Allowance allowance = allowance(new EncryptionJournal(file), 1);
             for (int made = 1; made <= 2 * EncryptionJournal.BLOCK + 1; made++) {
@@ -114,7 +114,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void letsAKeyMakeTheLastEncryptionAndNoneAfterItForEver() throws Exception {
+    void allowsTheLastEncryptionAndNoneAfterIt() throws Exception {
         written(LIMIT - 1);
         try (EncryptionJournalFile file = EncryptionJournalFile.open(path)) {
             EncryptionLimit.Allowance allowance = allowance(new EncryptionJournal(file), 0);
@@ -127,7 +127,7 @@ class EncryptionJournalTest {
 
     /** A crash may leave the temporary file empty, partial or complete. */
     @Test
-    void goesOnWithTheOldFileAfterACrashBeforeTheNewOneTookItsPlace() throws Exception {
+    void continuesWithTheOldFileAfterACrashBeforeTheNewOneTookItsPlace() throws Exception {
         byte[] next = written(3000, 5000);
         byte[] old = written(2000, 5000);
         for (int length = 0; length <= next.length; length += 7) {
@@ -141,7 +141,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void takesNoKeyForLessUsedThanItWasWhicheverByteHasChanged() throws Exception {
+    void neverUndercountsKeyUsesAfterCorruption() throws Exception {
         byte[] whole = written(3000, 5000, 4000);
         for (int at = 0; at < whole.length; at++) {
             byte[] changed = whole.clone();
@@ -151,7 +151,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void takesNoKeyForLessUsedThanItWasWhereverTheFileEnds() throws Exception {
+    void neverUndercountsKeyUsesAfterTruncation() throws Exception {
         byte[] whole = written(3000, 5000, 4000);
         for (int length = 0; length < whole.length; length++) {
             takesNoKeyForLessUsed(Arrays.copyOf(whole, length));
@@ -171,7 +171,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void exhaustsEveryKeyThatAFileWithAWrongFooterNamesForEver() throws Exception {
+    void exhaustsEveryKeyThatAFileWithAWrongFooterNamesPermanently() throws Exception {
         byte[] content = written(3000, 5000);
         content[content.length - 1] ^= 1;
         Files.write(path, content);
@@ -207,7 +207,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void encryptsNothingThatItCannotWriteDown() throws Exception {
+    void refusesToEncryptIfTheCountCannotBePersisted() throws Exception {
         try (EncryptionJournalFile file = EncryptionJournalFile.open(path)) {
             EncryptionLimit.Allowance allowance = allowance(new EncryptionJournal(file), 1);
             Path inTheWay = Files.createDirectories(directory.resolve("encryptions.new/something"));
@@ -218,7 +218,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void countsInTheFileThatWasInstalledFirstAlone() throws Exception {
+    void countsInTheFileThatWasInstalledFirstOnly() throws Exception {
         EncryptionJournal first = EncryptionJournal.install(path);
         assertThat(EncryptionJournal.install(directory.resolve("other"))).isSameAs(first);
         assertThat(directory.resolve("other")).doesNotExist();
@@ -228,7 +228,7 @@ class EncryptionJournalTest {
     }
 
     @Test
-    void letsAModuleDecryptAloneWithAKeyThatHasHadAll() throws Exception {
+    void allowsOnlyDecryptionWithAnExhaustedKey() throws Exception {
         written(LIMIT - 2);
         MechanismParameters gcm = new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.EMPTY, 128);
         MechanismParameters cbc = new MechanismParameters.Iv(Octets.wrap(new byte[16]));

@@ -50,7 +50,7 @@ class KeyRingTest {
     }
 
     @Test
-    void aKeyHasTheSameIdEverywhereAndTellsNothingElse() {
+    void aKeyIdIsTheSameOnAllNodesAndRevealsNothing() {
         try (ClusterKey here = ClusterKey.of(key(1));
                 ClusterKey there = ClusterKey.of(key(1));
                 ClusterKey other = ClusterKey.of(key(2))) {
@@ -60,7 +60,7 @@ class KeyRingTest {
     }
 
     @Test
-    void blobsNameTheirKeyOnlyOnceTheyAreToldTo() {
+    void blobsIncludeTheirKeyIdOnlyWhenEnabled() {
         try (ClusterKey key = ClusterKey.of(key(1))) {
             Octets before = seal(key);
             key.markBlobs();
@@ -269,7 +269,7 @@ class KeyRingTest {
     }
 
     @Test
-    void refusesAFileThatIsNoRing() throws IOException {
+    void refusesAFileThatIsNotARing() throws IOException {
         byte[] ring = ring(2, 1);
         for (byte[] content : new byte[][] {
             ring(0, 0), ring(2, 2), ring(2, -1), ring(KeyRing.MAX_KEYS + 1, 0), Arrays.copyOf(ring, ring.length - 1)

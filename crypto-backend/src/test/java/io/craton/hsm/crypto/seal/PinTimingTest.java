@@ -31,7 +31,7 @@ class PinTimingTest {
 
     /** Uses one PBKDF2 iteration, since later iterations only process the output of the first. */
     @Test
-    void takesNoOtherTimeForAPinThatIsNearlyRight() {
+    void comparesPinsInConstantTime() {
         byte[] right = random(PIN_BYTES, 0);
         List<Secret> near = new ArrayList<>();
         List<Secret> far = new ArrayList<>();

@@ -70,7 +70,7 @@ class PinWrapTest {
     }
 
     @Test
-    void wrapsUnderAnEmptyPinAndUnderBytesThatAreNoText() {
+    void wrapsUnderAnEmptyPinAndUnderBytesThatAreNotText() {
         try (Secret secret = SecretMemory.ofProcess().take(new byte[48]);
                 Secret none = SecretMemory.ofProcess().take(new byte[0]);
                 Secret binary = SecretMemory.ofProcess().take(new byte[] {(byte) 0xff, 0, (byte) 0xc3})) {

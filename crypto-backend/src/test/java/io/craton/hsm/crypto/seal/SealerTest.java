@@ -98,7 +98,7 @@ class SealerTest {
     }
 
     @Test
-    void takesAFreshSaltWhenAKeyHasSealedItsShare() {
+    void usesAFreshSaltAfterAKeysEncryptionLimit() {
         try (Secret root = SecretMemory.ofProcess().take(key(3));
                 RootSealer sealer = new RootSealer(root, (byte) 1, "test", null, 10)) {
             Set<Octets> salts = new HashSet<>();

@@ -61,7 +61,7 @@ class FirstUseTestsTest {
 
     @ParameterizedTest
     @MethodSource("everyAnswer")
-    void refusesWhatRestsOnAWrongAnswerAndNothingElse(int index) {
+    void refusesOnlyMechanismsWhoseSelfTestFailed(int index) {
         List<KnownAnswer> answers = new ArrayList<>(FirstUseAnswers.all());
         KnownAnswer corrupted = answers.get(index).corrupted();
         answers.set(index, corrupted);
@@ -75,7 +75,7 @@ class FirstUseTestsTest {
     }
 
     @Test
-    void asksOnceWhatMechanismsShare() {
+    void runsSharedChecksOnce() {
         FirstUseTests tests = tests(FirstUseAnswers.all());
         assertThat(tests.statuses()).allMatch(status -> status.tests().isEmpty());
         assertThat(tests.refusal(Mechanism.SHA384)).isNull();

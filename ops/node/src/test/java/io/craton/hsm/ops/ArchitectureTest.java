@@ -145,7 +145,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("modules")
-    void holdsTheArrowsBetweenModules(Module module) {
+    void enforcesModuleDependencies(Module module) {
         noClasses()
                 .that(resideInAnyPackage(module.ownPackages()))
                 .should()
@@ -265,7 +265,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void keepsTheNumbersOfTheStandardInTheGateway() {
+    void confinesPkcs11NumbersToTheGateway() {
         fields().that()
                 .haveNameMatching("CK[RAMOKFUS]_.*")
                 .should()

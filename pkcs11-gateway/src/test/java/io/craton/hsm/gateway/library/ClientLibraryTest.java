@@ -48,7 +48,7 @@ final class ClientLibraryTest {
     }
 
     @Test
-    void needsNothingButTheCLibrary() throws Exception {
+    void dependsOnlyOnLibc() throws Exception {
         Outcome sections = NativeTests.run(List.of("readelf", "-d", LIBRARY.toString()));
         assertThat(sections.output().lines().filter(line -> line.contains("(NEEDED)")))
                 .singleElement()

@@ -58,7 +58,7 @@ class LibraryIntegrityTest {
     }
 
     @Test
-    void worksWhereNobodyVouchesForIt() throws Exception {
+    void worksWithoutAnIntegrityFile() throws Exception {
         assertThat(initialize()).isNotEmpty().doesNotContain("C_Initialize", ".hmac");
     }
 

@@ -79,7 +79,7 @@ class AttributeValuesTest {
     }
 
     @Test
-    void takesAnEmptyDateAndAnEmptyLabel() {
+    void acceptsAnEmptyDateAndAnEmptyLabel() {
         assertThat(AttributeValues.read(AttributeType.START_DATE, Slice.EMPTY).isDone())
                 .isTrue();
         assertThat(AttributeValues.read(AttributeType.LABEL, Slice.EMPTY).isDone())

@@ -47,7 +47,7 @@ class InFlightChangesTest {
     }
 
     @Test
-    void answersARepeatWithWhatTheAttemptUnderWayComesTo() {
+    void answersARepeatWithTheResultOfTheRunningAttempt() {
         CompletableFuture<WireResult> end = new CompletableFuture<>();
         Duration patience = Duration.ofMinutes(1);
         List<CompletableFuture<WireResult>> answers = List.of(
@@ -61,7 +61,7 @@ class InFlightChangesTest {
     }
 
     @Test
-    void refusesAnotherRequestUnderTheNumberOfOneUnderWay() {
+    void refusesAnotherRequestUnderTheNumberOfOneInProgress() {
         CompletableFuture<WireResult> end = new CompletableFuture<>();
         Duration patience = Duration.ofMinutes(1);
         CompletableFuture<WireResult> first = waiting(call(1, patience), slow(end));
@@ -73,7 +73,7 @@ class InFlightChangesTest {
 
     /** The first attempt timed out, but the retry still has time. */
     @Test
-    void beginsAnewWhereTheAttemptUnderWayRanOutOfTime() {
+    void restartsIfTheAttemptInProgressRanOutOfTime() {
         CompletableFuture<WireResult> end = new CompletableFuture<>();
         CompletableFuture<WireResult> first = waiting(call(1, Duration.ZERO), slow(end));
         CompletableFuture<WireResult> second = waiting(call(1, Duration.ofMinutes(1)), () -> MADE);

@@ -42,7 +42,7 @@ class KeyFactsWriterTest {
     }
 
     @Test
-    void aKeyThatIsAStringOfBytesHasTheSizeOfWhatItGives() {
+    void anOctetKeyHasTheSizeOfItsOutput() {
         assertThat(KeyFactsWriter.write(Attributes.builder()
                         .put(ObjectClass.PUBLIC_KEY)
                         .put(KeyType.ML_KEM)
@@ -66,7 +66,7 @@ class KeyFactsWriterTest {
     }
 
     @Test
-    void anObjectThatIsNoKeyIsABadKeyHandle() {
+    void anObjectThatIsNotAKeyIsABadKeyHandle() {
         assertThat(KeyFactsWriter.write(
                         Attributes.builder().put(ObjectClass.CERTIFICATE).build()))
                 .isEqualTo(Outcome.refused(Fault.KEY_HANDLE_INVALID));

@@ -80,7 +80,7 @@ class MechanismNumbersTest {
 
     /** PKCS#11 3.2, sections 6.3.10, 6.67 and 6.68: bits of the field for curves, bytes of the public key for the others. */
     @Test
-    void keysThatAreStringsOfBytesSayTheirSizesAndHowCurvesAreNamed() {
+    void octetKeyMechanismsReportSizesAndCurveEncodings() {
         assertThat(entry(Ckm.EC_MONTGOMERY_KEY_PAIR_GEN))
                 .isEqualTo(new Wire.MechanismEntry(
                         Ckm.EC_MONTGOMERY_KEY_PAIR_GEN,
@@ -165,7 +165,7 @@ class MechanismNumbersTest {
     }
 
     @Test
-    void refusesParametersWhereThereAreNone() {
+    void refusesParametersIfThereAreNone() {
         assertThat(MechanismReader.read(new Wire.MechanismUse(Ckm.ECDSA, Slice.of(new byte[1]))))
                 .isEqualTo(BAD);
     }
@@ -245,7 +245,7 @@ class MechanismNumbersTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, Ckm.AES_GCM, Ckm.SHA512_256, Ckm.SHA512})
-    void refusesAHashThatPssHasNotOrThatIsNotTheMechanisms(long hash) {
+    void refusesAnUnsupportedOrMismatchedPssHash(long hash) {
         assertThat(MechanismReader.read(
                         use(Ckm.SHA256_RSA_PKCS_PSS, new Wire.PssParameters(hash, Ckg.MGF1_SHA256, 32)::encode)))
                 .isEqualTo(BAD);

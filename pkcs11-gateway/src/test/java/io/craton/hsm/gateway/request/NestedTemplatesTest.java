@@ -46,7 +46,7 @@ final class NestedTemplatesTest {
     }
 
     @Test
-    void refusesKeyMaterialTemplatesAndWhatIsNoTemplate() {
+    void refusesKeyMaterialTemplatesAndInvalidTemplate() {
         Outcome<AttributeValue> invalid = Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID);
         assertThat(NestedTemplates.read(encoded(attribute(Cka.VALUE, 1)))).isEqualTo(invalid);
         assertThat(NestedTemplates.read(encoded(attribute(Cka.UNWRAP_TEMPLATE))))

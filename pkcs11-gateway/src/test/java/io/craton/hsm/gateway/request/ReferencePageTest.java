@@ -42,7 +42,7 @@ class ReferencePageTest {
             """;
 
     @Test
-    void thePageSaysWhatTheCodeHas() throws IOException {
+    void thePageMatchesTheCode() throws IOException {
         Golden.verify(
                 Path.of("../docs/reference/pkcs11.md"),
                 HEAD.formatted(Mechanism.values().length) + functions() + ATTRIBUTES + AttributeTables.markdown());

@@ -46,7 +46,7 @@ class RequestContentTest {
     }
 
     @Test
-    void tellsNothingOfPinsKeysAndLabels() {
+    void revealsNoPinsKeysOrLabels() {
         assertThat(RequestContent.of(new Request.Login(1, Cku.USER, text("1234"))))
                 .isEqualTo(RequestContent.of(new Request.Login(1, Cku.USER, text("98765432"))));
         assertThat(RequestContent.of(new Request.SetPin(1, text("1234"), text("2345"))))
@@ -61,7 +61,7 @@ class RequestContentTest {
     }
 
     @Test
-    void hasNoneOfWhatChangesNothing() {
+    void omitsOperationsThatChangeNothing() {
         assertThat(RequestContent.of(new Request.SessionInfo(1))).isEmpty();
     }
 }

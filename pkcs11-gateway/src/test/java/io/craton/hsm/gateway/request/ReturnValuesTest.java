@@ -43,7 +43,7 @@ class ReturnValuesTest {
     }
 
     @Test
-    void theGatewayAnswersTheCodesThatThePageSaysAndNoOthers() throws IOException {
+    void theGatewayReturnsExactlyTheDocumentedCodes() throws IOException {
         Set<String> produced = Arrays.stream(Fault.values())
                 .map(fault -> Ckr.name(FaultCodes.codeOf(fault)))
                 .collect(Collectors.toCollection(TreeSet::new));

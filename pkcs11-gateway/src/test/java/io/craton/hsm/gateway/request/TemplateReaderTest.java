@@ -64,13 +64,13 @@ class TemplateReaderTest {
     }
 
     @Test
-    void takesAValueForASecretWhenTheClassIsUnknown() {
+    void treatsAValueAsSecretIfTheClassIsUnknown() {
         assertThat(read(new WireTemplate().bytes(Cka.VALUE, new byte[16]), null).keyMaterial())
                 .containsOnlyKeys(AttributeType.VALUE);
     }
 
     @Test
-    void takesTheImpliedClassWhenTheTemplateNamesNone() {
+    void usesTheImpliedClassIfTheTemplateHasNone() {
         assertThat(read(new WireTemplate().bytes(Cka.PRIME_1, new byte[16]), ObjectClass.PRIVATE_KEY)
                         .keyMaterial())
                 .containsOnlyKeys(AttributeType.PRIME_1);
@@ -123,7 +123,7 @@ class TemplateReaderTest {
     }
 
     @Test
-    void takesValuesUpToTheLimitOfAnObjectAndNotOneByteMore() {
+    void acceptsValuesUpToTheLimitOfAnObjectAndNotOneByteMore() {
         int beside = Long.BYTES + ObjectLimits.MAX_VALUE_BYTES;
         int left = ObjectLimits.MAX_OBJECT_BYTES - beside;
 
@@ -162,7 +162,7 @@ class TemplateReaderTest {
     }
 
     @Test
-    void aSearchForThePointOfAnEdwardsKeyTakesItAsItIsRead() {
+    void searchesForAnEdwardsPointInTheFormItIsRead() {
         byte[] read = new byte[34];
         read[0] = 4;
         read[1] = 32;

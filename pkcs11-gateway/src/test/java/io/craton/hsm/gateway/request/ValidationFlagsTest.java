@@ -105,7 +105,7 @@ class ValidationFlagsTest {
     }
 
     @Test
-    void thereAreNoneOfWhatDoesNotExist() {
+    void returnsNoneForAMissingItem() {
         hsm = APPROVED;
         long known = MechanismNumbers.numberOf(Mechanism.SHA256);
         assertThat(flags(known, Ckf.DIGEST)).isEqualTo(ServiceIndicator.VALIDATION_FLAG);

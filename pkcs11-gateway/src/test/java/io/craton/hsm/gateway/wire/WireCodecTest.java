@@ -64,14 +64,14 @@ final class WireCodecTest {
     }
 
     @Test
-    void skipsExtensionsItDoesNotKnow() throws Exception {
+    void skipsExtensionsThatAreUnknown() throws Exception {
         byte[] encoded = {7, 0, 0, 0, 0, 0, 0, 0, 2, 0, 1, 0, 3, 0, 0, 0, 9, 9, 9, 2, 0, 0, 0, 0, 0};
         assertThat(Request.decode(Wire.TYPE_LOGOUT, new WireReader(encoded, 0, encoded.length)))
                 .isEqualTo(new Request.Logout(7));
     }
 
     @Test
-    void readsAFieldThatWasAddedLaterAndTakesZeroWhereItIsMissing() throws Exception {
+    void readsAFieldThatWasAddedLaterAndAcceptsZeroIfItIsMissing() throws Exception {
         Request.Handshake sent = new Request.Handshake(Wire.MAGIC, 1, 1, Slice.EMPTY, Slice.EMPTY, 1, "", 7, 9);
         byte[] encoded = encode(sent);
         assertThat(((Request.Handshake) decode(sent, encoded, encoded.length)).moves())

@@ -106,9 +106,15 @@ public final class MembershipRules {
         }
 
         Verdict refused() {
-            List<String> silent = voters.stream().filter(voter -> !up.contains(voter)).toList();
+            List<String> silent =
+                    voters.stream().filter(voter -> !up.contains(voter)).toList();
             return new Verdict.Refused("%s %d %s without a majority: %d must be up, and there is no answer from %s"
-                    .formatted(what, voters.size(), voters.size() == 1 ? "voter" : "voters", needed(), String.join(", ", silent)));
+                    .formatted(
+                            what,
+                            voters.size(),
+                            voters.size() == 1 ? "voter" : "voters",
+                            needed(),
+                            String.join(", ", silent)));
         }
 
         /** The message for a quorum that tolerates no further failure. */

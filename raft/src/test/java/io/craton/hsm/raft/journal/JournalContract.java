@@ -198,7 +198,7 @@ abstract class JournalContract {
     }
 
     @Test
-    void forgetsAnIdForGood() {
+    void forgetsAnIdPermanently() {
         plugins.forget(id);
         assertThat(plugins.replay(id).events()).isEmpty();
         assertFenced(plugins.write(one(6)));

@@ -60,7 +60,7 @@ class RoamingFailoverTest {
     }
 
     @Test
-    void goesOnWritingWhileLeadershipMoves() {
+    void continuesWritingWhileLeadershipMoves() {
         RaftNode home = cluster.follower(G1);
         ActorSystem system = SYSTEMS.of(home.name());
         ActorRef<Diary.Command> diary = diary(system);

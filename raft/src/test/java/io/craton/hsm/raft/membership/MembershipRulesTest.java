@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class MembershipRulesTest {
     @Test
-    void addsALearnerWhateverIsDown() {
+    void addsALearnerEvenIfNodesAreDown() {
         var learner = new MembershipChange.AddLearner(new RaftPeer("n4", "127.0.0.1", 1, 2));
         assertThat(MembershipRules.judge(names("n1 n2 n3"), names("n1"), learner))
                 .isEqualTo(new Verdict.Go(Optional.empty()));
     }
 
     @Test
-    void saysThatAnEvenNumberOfVotersGainsNothing() {
+    void reportsThatAnEvenNumberOfVotersGainsNothing() {
         assertThat(promote("n4", "n1 n2 n3", "n1 n2 n3 n4"))
                 .isEqualTo(new Verdict.Go(Optional.of(
                         "promoting n4 makes 4 voters, of which 3 must be up; fault tolerance is the same as with 3")));
@@ -30,21 +30,22 @@ class MembershipRulesTest {
     }
 
     @Test
-    void promotesNobodyWhoDoesNotAnswer() {
+    void doesNotPromoteAnUnreachableNode() {
         assertThat(promote("n4", "n1 n2 n3", "n1 n2 n3"))
                 .isEqualTo(new Verdict.Refused("promoting n4 is not possible: the node does not answer"));
     }
 
     @Test
-    void promotesNobodyWhereThenTheMajorityWouldBeMissing() {
+    void doesNotPromoteIfTheMajorityWouldBeLost() {
         assertThat(promote("n4", "n1 n2 n3", "n1 n2 n4")).isInstanceOf(Verdict.Go.class);
         assertThat(promote("n6", "n1 n2 n3 n4 n5", "n1 n2 n6"))
-                .isEqualTo(new Verdict.Refused(
-                        "promoting n6 makes 6 voters without a majority: 4 must be up, and there is no answer from n3, n4, n5"));
+                .isEqualTo(
+                        new Verdict.Refused(
+                                "promoting n6 makes 6 voters without a majority: 4 must be up, and there is no answer from n3, n4, n5"));
     }
 
     @Test
-    void asksForForceWhereNobodyIsToSpareAfterwards() {
+    void requiresForceIfNoFaultToleranceRemains() {
         assertThat(remove("n3", "n1 n2 n3", "n1 n2 n3"))
                 .isEqualTo(new Verdict.NeedsForce("removing n3 leaves 2 voters; both must be up"));
         assertThat(remove("n3", "n1 n2 n3", "n1 n2"))
@@ -57,7 +58,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void removesWhereSomebodyIsToSpare() {
+    void removesANodeIfFaultToleranceRemains() {
         assertThat(remove("n5", "n1 n2 n3 n4 n5", "n1 n2 n3 n4 n5")).isEqualTo(new Verdict.Go(Optional.empty()));
         assertThat(remove("n3", "n1 n2 n3 n4", "n1 n2 n4")).isEqualTo(new Verdict.Go(Optional.empty()));
     }
@@ -65,8 +66,9 @@ class MembershipRulesTest {
     @Test
     void refusesARemovalThatLeavesNoMajority() {
         assertThat(remove("n3", "n1 n2 n3", "n1 n3"))
-                .isEqualTo(new Verdict.Refused(
-                        "removing n3 leaves 2 voters without a majority: 2 must be up, and there is no answer from n2"));
+                .isEqualTo(
+                        new Verdict.Refused(
+                                "removing n3 leaves 2 voters without a majority: 2 must be up, and there is no answer from n2"));
         assertThat(remove("n1", "n1 n2", "n1"))
                 .isEqualTo(new Verdict.Refused(
                         "removing n1 leaves 1 voter without a majority: 1 must be up, and there is no answer from n2"));
@@ -74,7 +76,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void removesALearnerWhateverIsDown() {
+    void removesALearnerEvenIfNodesAreDown() {
         assertThat(remove("n4", "n1 n2 n3", "n1")).isEqualTo(new Verdict.Go(Optional.empty()));
     }
 

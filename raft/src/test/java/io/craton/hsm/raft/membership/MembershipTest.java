@@ -54,7 +54,7 @@ class MembershipTest {
 
     /** Ratis can deadlock if a learner is promoted while its election timer runs. */
     @Test
-    void keepsAClockForElectionsOnlyWhereThereIsAVote() {
+    void runsElectionTimersOnlyOnVoters() {
         cluster.untilDone(G1, new AddLearner(cluster.startNew("n4")));
         await().atMost(PATIENCE).until(() -> timers("n4") == 0);
         cluster.untilDone(G1, new Promote("n4"));
@@ -70,7 +70,7 @@ class MembershipTest {
     }
 
     @Test
-    void refusesWhatCanNeverBe() {
+    void refusesImpossibleValues() {
         RaftNode leader = cluster.leader(G1);
         refused(leader, new Promote("n9"))
                 .isInstanceOf(JournalException.Invalid.class)
@@ -100,7 +100,7 @@ class MembershipTest {
     }
 
     @Test
-    void letsAnotherLeadBeforeItRemovesItself() {
+    void transfersLeadershipBeforeRemovingItself() {
         RaftNode old = cluster.leader(G1);
         refused(old, new Remove(old.name())).isInstanceOf(NotLeaderException.class);
 
@@ -111,7 +111,7 @@ class MembershipTest {
     }
 
     @Test
-    void tellsListenersOfTheMembersOfMeta() {
+    void notifiesListenersOfTheMembersOfMeta() {
         List<List<String>> heard = new CopyOnWriteArrayList<>();
         cluster.follower(GroupId.META)
                 .addMembersListener(members ->
@@ -125,7 +125,7 @@ class MembershipTest {
 
     /** Ratis gives up after seven seconds. */
     @Test
-    void addsNobodyWhoDoesNotAnswer() {
+    void doesNotAddAnUnreachableNode() {
         RaftNode leader = cluster.leader(G1);
         RaftPeer nobody =
                 new RaftPeer("n9", "127.0.0.1", TestCluster.freePorts(1).getFirst(), TestCluster.ACTOR_PORT);

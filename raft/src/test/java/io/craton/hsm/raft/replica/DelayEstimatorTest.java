@@ -51,7 +51,7 @@ class DelayEstimatorTest {
     }
 
     @Test
-    void countHeartbeatsThatComeLateFromALeaderThatGoesOn() {
+    void countHeartbeatsThatComeLateFromALeaderThatContinues() {
         LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
         RaftGroupId group = RaftGroupId.randomId();
         leaders.onHeartbeat(group, 7, now);

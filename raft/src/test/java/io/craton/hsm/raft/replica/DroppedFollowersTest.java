@@ -8,7 +8,7 @@ class DroppedFollowersTest {
     private final DroppedFollowers dropped = new DroppedFollowers();
 
     @Test
-    void isSureAfterSomeLooksAndBeginsAnew() {
+    void triggersAfterSeveralChecksAndResets() {
         for (int round = 0; round < 2; round++) {
             for (int look = 1; look < DroppedFollowers.CHECKS; look++) {
                 assertThat(dropped.check(2, 3)).isFalse();
@@ -18,7 +18,7 @@ class DroppedFollowersTest {
     }
 
     @Test
-    void forgetsWhatWasMendedInBetween() {
+    void forgetsProblemsThatWereFixed() {
         for (int look = 1; look < DroppedFollowers.CHECKS; look++) {
             assertThat(dropped.check(2, 3)).isFalse();
         }
@@ -27,7 +27,7 @@ class DroppedFollowersTest {
     }
 
     @Test
-    void saysNothingWhereNobodyIsMissing() {
+    void reportsNothingIfNobodyIsMissing() {
         for (int look = 0; look < 3 * DroppedFollowers.CHECKS; look++) {
             assertThat(dropped.check(2, 2)).isFalse();
             assertThat(dropped.check(3, 2)).as("one that is being added").isFalse();

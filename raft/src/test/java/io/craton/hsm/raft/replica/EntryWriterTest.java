@@ -70,7 +70,7 @@ class EntryWriterTest {
     }
 
     @Test
-    void beginsASecondEntryOnceAsMuchWaitsAsOneTakes() throws InterruptedException {
+    void startsASecondEntryWhenAFullBatchIsWaiting() throws InterruptedException {
         alone();
         write(JournalCodec.MAX_OPS - 1);
         assertThat(begun()).isNull();

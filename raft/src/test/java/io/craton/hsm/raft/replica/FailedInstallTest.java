@@ -33,7 +33,7 @@ class FailedInstallTest {
     private List<Path> checkpoints = List.of();
 
     @Test
-    void aReplicaThatWasAwayDoesNotClaimWhatItCouldNotInstall() throws IOException {
+    void aReturningReplicaDoesNotReportASnapshotItFailedToInstall() throws IOException {
         writer.write(30);
         String victim = cluster.follower(G1).name();
         cluster.stop(victim);

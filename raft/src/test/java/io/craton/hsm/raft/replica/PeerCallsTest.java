@@ -91,7 +91,7 @@ class PeerCallsTest {
 
     /** The removed node is still listed in the configuration files of the others. */
     @Test
-    void aRemovedNodeDeposesNobody(@TempDir Path folder) {
+    void aRemovedNodeCannotDeposeTheLeader(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, 3).startAll()) {
             cluster.node("n1")
                     .groups()
@@ -125,7 +125,7 @@ class PeerCallsTest {
     }
 
     @Test
-    void refusesAnEntryThatItCannotReadAndGoesOn() {
+    void refusesAnEntryThatItCannotReadAndContinues() {
         TestCluster.found(directory.resolve("forged"));
         RaftSettings settings = settings("forged");
         RaftPeerProto nowhere = RaftPeerProto.newBuilder()

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class PercentilesTest {
     @Test
-    void takesTheNearestRank() {
+    void usesTheNearestRank() {
         Percentiles hundred =
                 new Percentiles(LongStream.rangeClosed(1, 100).map(n -> 101 - n).toArray());
         assertThat(hundred.p50()).isEqualTo(50);
@@ -25,7 +25,7 @@ class PercentilesTest {
     }
 
     @Test
-    void refusesWhatHasNoPercentile() {
+    void refusesAnEmptySample() {
         assertThatThrownBy(Percentiles::new).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -28,7 +28,7 @@ class RaftCertificatesTest {
     private Path directory;
 
     @Test
-    void takesANewAuthorityAndRefusesTheOldOneWithoutARestart() throws IOException {
+    void acceptsANewAuthorityAndRefusesTheOldOneWithoutARestart() throws IOException {
         try (TestCluster cluster = TestCluster.of(directory, 3).startAll()) {
             Path authorities = directory.resolve("ca.pem");
             TestAuthority next = TestAuthority.create(directory, "next");

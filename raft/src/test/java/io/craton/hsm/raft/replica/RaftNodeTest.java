@@ -111,7 +111,7 @@ class RaftNodeTest {
     }
 
     @Test
-    void tellsALateListenerHowThingsStand() {
+    void sendsTheCurrentStateToALateListener() {
         RaftNode leader = cluster.leader(GroupId.META);
         List<String> heard = new CopyOnWriteArrayList<>();
         leader.addListener(new Recorder(heard));

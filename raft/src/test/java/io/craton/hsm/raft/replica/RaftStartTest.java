@@ -50,7 +50,7 @@ class RaftStartTest {
     }
 
     @Test
-    void saysInOneLineThatThePortIsTaken() throws IOException {
+    void reportsInOneLineThatThePortIsTaken() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             assertRefused(settings("port", taken.getLocalPort(), tls), "127.0.0.1:" + taken.getLocalPort(), "in use");
         }

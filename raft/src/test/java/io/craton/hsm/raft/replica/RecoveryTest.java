@@ -24,7 +24,7 @@ class RecoveryTest {
     }
 
     @Test
-    void takesNothingForNewThatWasCommittedWhileThingsSettle() {
+    void doesNotTreatAsNewWhatCommittedDuringSettlement() {
         recovery.onLeaderCommit(3, 10, 0);
         recovery.onLeaderCommit(3, 30, SETTLE - 1);
         assertThat(recovery.isComplete(30)).isFalse();
@@ -34,7 +34,7 @@ class RecoveryTest {
     }
 
     @Test
-    void takesNothingForNewThatMayHaveBeenCommittedWhileTheLeaderWasNotHeard() {
+    void doesNotTreatAsNewWhatMayHaveCommittedWhileTheLeaderWasUnreachable() {
         recovery.onLeaderCommit(3, 10, 0);
         recovery.onLeaderCommit(3, 30, 10 * SETTLE);
         assertThat(recovery.isComplete(30)).isFalse();

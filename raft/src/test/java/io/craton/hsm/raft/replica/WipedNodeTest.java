@@ -39,7 +39,7 @@ class WipedNodeTest {
     }
 
     @Test
-    void helpsNobodyIntoOfficeWhoLacksWhatItHadAcknowledged() {
+    void neverVotesForACandidateThatLacksAcknowledgedEntries() {
         cluster = TestCluster.shared();
         TestWriter writer = acknowledgedOnlyByN1AndN2();
         cluster.wipe("n2");
@@ -62,7 +62,7 @@ class WipedNodeTest {
 
     /** The same scenario with the founding marker on the wiped node shows the damage that its vote would do. */
     @Test
-    void wouldLoseWhatWasAcknowledgedIfItFoundedAnew() {
+    void foundingAgainWouldLoseAcknowledgedWrites() {
         cluster = own = TestCluster.of(directory, 3).startAll();
         TestWriter writer = acknowledgedOnlyByN1AndN2();
         cluster.wipe("n2");
@@ -108,7 +108,7 @@ class WipedNodeTest {
     }
 
     @Test
-    void beginsAgainWhenItStopsHalfWay() {
+    void restartsAfterAnInterruption() {
         cluster = TestCluster.shared();
         TestWriter writer = new TestWriter(cluster);
         writer.write(20);
@@ -168,7 +168,7 @@ class WipedNodeTest {
     }
 
     @Test
-    void goesOnWithAFoundingThatWasCutOff() throws IOException {
+    void resumesAnInterruptedFounding() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         cluster.stop("n1");
         Path data = cluster.settings("n1").dataDirectory();

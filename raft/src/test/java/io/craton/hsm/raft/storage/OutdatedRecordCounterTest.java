@@ -53,7 +53,7 @@ class OutdatedRecordCounterTest {
     }
 
     @Test
-    void tellsWhenASnapshotHidesWhatIsOutdated() throws IOException {
+    void reportsWhenASnapshotHidesWhatIsOutdated() throws IOException {
         try (JournalStore store = JournalStore.open(directory, AppliedMark.owner("test", G1), Disk.REAL)) {
             apply(store, JournalMachineTest.write(id, WRITER, 1, OUTDATED, OUTDATED, "new"));
             assertOutdated(store, 2, 0);

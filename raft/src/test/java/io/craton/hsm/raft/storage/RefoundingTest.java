@@ -52,7 +52,7 @@ class RefoundingTest {
     }
 
     @Test
-    void theLastNodeGoesOnWithAllItHadInItsLog() throws IOException {
+    void theLastNodeContinuesWithAllItHadInItsLog() throws IOException {
         writer.write(30);
         cluster.takeSnapshots(G1);
         writer.write(20);

@@ -159,7 +159,7 @@ class SnapshotCrashTest {
     }
 
     @Test
-    void givesBackItsSpaceWhenASnapshotDoesNotFit() throws IOException {
+    void releasesItsSpaceWhenASnapshotDoesNotFit() throws IOException {
         Place place = new Place(directory.resolve("full"));
         boolean[] full = {false};
         Disk disk = new Disk(step -> {

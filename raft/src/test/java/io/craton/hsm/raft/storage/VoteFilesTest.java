@@ -14,7 +14,7 @@ class VoteFilesTest {
     private Path directory;
 
     @Test
-    void acceptsANewNodeAndOneThatKnowsItsVote() throws IOException {
+    void acceptsANewNodeAndOneWithAStoredVote() throws IOException {
         assertAccepted(directory.resolve("none"));
         assertAccepted(directory);
         write("raft-meta", "#\nterm=7\nvotedFor=n2\n");

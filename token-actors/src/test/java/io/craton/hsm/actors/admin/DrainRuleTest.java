@@ -25,7 +25,7 @@ class DrainRuleTest {
     }
 
     @Test
-    void saysWhoIsMissingAndHowManyAreNeeded() {
+    void reportsWhoIsMissingAndHowManyAreNeeded() {
         there("n1", "n3");
         silent("n2");
         assertThat(DrainRule.refusal("n3", answers))
@@ -52,7 +52,7 @@ class DrainRuleTest {
     }
 
     @Test
-    void countsTheVotersThatTheLeaderTellsAndNotWhoIsBeingAdded() {
+    void countsVotersReportedByTheLeaderButNotLearners() {
         there("n2", "n3", "n4");
         node("n1", false, Role.LEADER, voter("n1"), voter("n2"), learner("n3"), learner("n4"));
         assertThat(DrainRule.refusal("n2", answers)).contains("draining n2 leaves 1 of 2 voters, but 2 are needed");
@@ -60,7 +60,7 @@ class DrainRuleTest {
     }
 
     @Test
-    void aNodeAloneDoesNotDrain() {
+    void aSingleNodeCannotBeDrained() {
         there("n1");
         assertThat(DrainRule.refusal("n1", answers)).contains("draining n1 leaves 0 of 1 voter, but 1 is needed");
     }

@@ -135,7 +135,7 @@ class AgreedStateTest {
     }
 
     @Test
-    void aLeaderThatDoesNotKnowItIsDeposedNeitherTellsNorChangesAnything() throws Exception {
+    void aDeposedLeaderNeitherReadsNorWrites() throws Exception {
         cluster.consensus().lead("n1");
         long before = sumOn("n1");
         cluster.consensus().leadBehindTheBackOfTheOldOne("n2");

@@ -42,7 +42,7 @@ class CryptoDispatcherTest {
     }
 
     @Test
-    void runsNoMoreAtOnceThanItHasPlaces() {
+    void limitsConcurrencyToItsPermits() {
         CompletableFuture<?> first = occupy(Pace.QUICK);
         CompletableFuture<?> second = occupy(Pace.QUICK);
         await().until(() -> dispatcher.load().quickRunning() == 2);
@@ -96,7 +96,7 @@ class CryptoDispatcherTest {
     }
 
     @Test
-    void givesThePlaceBackWhenTheWorkFails() {
+    void releasesThePermitWhenTheWorkFails() {
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(() -> quickly(CryptoDispatcherTest::fail)).isInstanceOf(IllegalStateException.class);
         }
@@ -132,7 +132,7 @@ class CryptoDispatcherTest {
     }
 
     @Test
-    void takesNoPinChecksOnceClosed() {
+    void acceptsNoPinChecksOnceClosed() {
         dispatcher.close();
         assertThat(dispatcher.submit(() -> 1).toCompletableFuture()).isCompletedExceptionally();
     }

@@ -88,7 +88,7 @@ class CryptoPermitsTest {
     }
 
     @Test
-    void newcomersOvertakeWhoeverWaitsAFewTimesAndNoMore() throws InterruptedException {
+    void limitsHowOftenNewRequestsOvertakeWaitingOnes() throws InterruptedException {
         assertThat(places.enter(FLOOD, soon())).isEqualTo(Admission.ADMITTED);
         Thread other = comeAndGo(OTHER);
         int overtook = 0;
@@ -103,7 +103,7 @@ class CryptoPermitsTest {
     }
 
     @Test
-    void refusesTheRequestsOfAnApplicationThatHasTooManyWaitingAndTakesThoseOfOthers() throws InterruptedException {
+    void refusesTheRequestsOfAnApplicationThatHasTooManyWaitingAndAcceptsThoseOfOthers() throws InterruptedException {
         assertThat(places.enter(FLOOD, soon())).isEqualTo(Admission.ADMITTED);
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -121,7 +121,7 @@ class CryptoPermitsTest {
     }
 
     @Test
-    void whoeverGivesUpPassesTheTurnOn() throws InterruptedException {
+    void aCancelledRequestPassesItsTurnOn() throws InterruptedException {
         assertThat(places.enter(FLOOD, soon())).isEqualTo(Admission.ADMITTED);
         AtomicBoolean late = new AtomicBoolean();
         Thread first =
@@ -140,7 +140,7 @@ class CryptoPermitsTest {
     }
 
     @Test
-    void neverHasMoreInsideThanPlacesAndLosesNone() throws InterruptedException {
+    void neverExceedsOrLeaksPermits() throws InterruptedException {
         CryptoPermits three = new CryptoPermits(3, 20);
         AtomicInteger inside = new AtomicInteger();
         AtomicBoolean failed = new AtomicBoolean();

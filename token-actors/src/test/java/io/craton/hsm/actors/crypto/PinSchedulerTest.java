@@ -41,7 +41,7 @@ class PinSchedulerTest {
     }
 
     @Test
-    void beginsWorkAtOnceWhileThereArePlaces() {
+    void startsWorkImmediatelyWhilePermitsRemain() {
         Ticket first = request(ANN, pin(1));
         Ticket second = request(ANN, pin(2));
         Ticket third = request(ANN, pin(3));
@@ -52,7 +52,7 @@ class PinSchedulerTest {
     }
 
     @Test
-    void delaysOthersByOnePieceOfWorkAtMostHoweverMuchOneOwnerAsksFor() {
+    void delaysOthersByAtMostOneTaskUnderAFlood() {
         flood(8, 100);
         Ticket ann = request(ANN, pin(1));
         Ticket bob = request(BOB, pin(2));
@@ -89,7 +89,7 @@ class PinSchedulerTest {
     }
 
     @Test
-    void neverHasTwoWorkOnOnePin() {
+    void serialisesWorkOnOnePin() {
         Ticket first = request(ANN, pin(1));
         Ticket second = request(BOB, pin(1));
         Ticket so = request(BOB, new Pin(new SlotId(1), Role.SECURITY_OFFICER));
@@ -100,7 +100,7 @@ class PinSchedulerTest {
     }
 
     @Test
-    void refusesAnOwnerWithTooManyRequestsAndTakesThoseOfOthers() {
+    void refusesAnOwnerWithTooManyRequestsAndAcceptsThoseOfOthers() {
         flood(1, PinScheduler.MAX_WAITING + 1);
 
         assertThat(turns.request(FLOOD, pin(10))).isEmpty();

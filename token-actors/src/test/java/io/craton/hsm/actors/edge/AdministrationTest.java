@@ -75,7 +75,7 @@ class AdministrationTest {
     }
 
     @Test
-    void recoversNoTokenBeforeEveryNodeKnowsHow() {
+    void refusesTokenRecoveryBeforeClusterUpgrade() {
         cluster.atLevel(
                 Feature.TOKEN_RECOVERY.level() - 1,
                 () -> assertRefused(

@@ -99,7 +99,7 @@ class ApprovedObjectTest {
     }
 
     @Test
-    void keysThatApprovedServicesMadeSaySo() {
+    void keysFromApprovedServicesAreMarkedAsApproved() {
         KeyPairHandles pair = application.ecPair(session, true);
         ObjectHandle key = application.aesKey(session, false);
         ObjectHandle copy = done(application
@@ -116,7 +116,7 @@ class ApprovedObjectTest {
     }
 
     @Test
-    void keysThatWereBroughtIntoApprovedModeSaySo() {
+    void keysThatWereBroughtIntoApprovedModeReportIt() {
         assertThat(isApproved(imported(Attributes.builder()))).isTrue();
         assertThat(isApproved(unwrapped(imported(wrapping())))).isTrue();
         assertThat(isApproved(unwrapped(generate(wrapping())))).isTrue();
@@ -179,7 +179,7 @@ class ApprovedObjectTest {
     }
 
     @Test
-    void nobodySaysItForThem() {
+    void cannotBeSetByTheCaller() {
         assertRefused(
                 application
                         .at()

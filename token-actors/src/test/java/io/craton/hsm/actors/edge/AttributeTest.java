@@ -120,7 +120,7 @@ class AttributeTest {
     }
 
     @Test
-    void aKeyThatWantsTrustLeavesOnlyUnderOneTheSecurityOfficerTrusts() {
+    void wrapWithTrustedRequiresAKeyTrustedByTheSecurityOfficer() {
         SessionHandle asOfficer = officer.open(slot);
         done(officer.login(asOfficer, Role.SECURITY_OFFICER, TestApplication.SO_PIN));
         Attributes.Builder trusted = aes(AttributeType.TOKEN, AttributeType.WRAP, AttributeType.TRUSTED)
@@ -164,7 +164,7 @@ class AttributeTest {
     }
 
     @Test
-    void aWrappingKeyBindsWhatItTakesAndWhatComesOutOfIt() {
+    void aWrappingKeyEnforcesItsWrapAndUnwrapTemplates() {
         Attributes sensitive =
                 Attributes.builder().put(AttributeType.SENSITIVE, true).build();
         ObjectHandle wrappingKey = done(generate(

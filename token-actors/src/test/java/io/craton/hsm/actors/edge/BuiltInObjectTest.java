@@ -38,7 +38,7 @@ class BuiltInObjectTest {
     }
 
     @Test
-    void saysWithoutALoginWhichProfilesItMeetsAndWhichMechanismsItHas() {
+    void reportsWithoutALoginWhichProfilesItMeetsAndWhichMechanismsItHas() {
         assertThat(application.find(session, PROFILES))
                 .extracting(profile ->
                         facts(profile).number(AttributeType.PROFILE_ID).orElseThrow())
@@ -52,7 +52,7 @@ class BuiltInObjectTest {
     }
 
     @Test
-    void saysNothingOfValidationsOutsideOfApprovedMode() {
+    void reportsNothingOfValidationsOutsideOfApprovedMode() {
         Attributes validations =
                 Attributes.builder().put(ObjectClass.VALIDATION).build();
         assertThat(application.find(session, validations)).isEmpty();
@@ -89,7 +89,7 @@ class BuiltInObjectTest {
     }
 
     @Test
-    void nobodyMakesChangesCopiesOrDestroysOne() {
+    void cannotBeCreatedChangedCopiedOrDestroyed() {
         ObjectHandle profile = application.find(session, PROFILES).getFirst();
         Attributes label = Attributes.builder()
                 .put(AttributeType.LABEL, Octets.ofHex("41"))

@@ -54,7 +54,7 @@ class EdgeTokenTest {
 
     /** A login is confirmed before every node has heard of it. */
     @Test
-    void asksWhetherSomebodyHasLoggedInMeanwhile() {
+    void asksWhetherSomeoneHasLoggedInMeanwhile() {
         learns(Optional.empty(), 5);
 
         assertThat(token.isLeased()).isTrue();

@@ -41,7 +41,7 @@ final class EncryptionAllowanceTest {
     }
 
     @Test
-    void givesOutWhatWasReservedAndNotOneMoreWhoeverTakes() throws Exception {
+    void neverExceedsTheReservationUnderConcurrency() throws Exception {
         EncryptionAllowance allowance = new EncryptionAllowance(this::answer);
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<Long>> all = new ArrayList<>();
@@ -58,7 +58,7 @@ final class EncryptionAllowanceTest {
     }
 
     @Test
-    void asksForMoreWhenHalfIsGone() {
+    void requestsMoreWhenHalfIsUsed() {
         EncryptionAllowance allowance = new EncryptionAllowance(this::answer);
         assertThat(allowance.take()).isFalse();
         allowance.more().join();

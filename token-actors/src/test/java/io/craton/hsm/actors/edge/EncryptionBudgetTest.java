@@ -123,7 +123,7 @@ final class EncryptionBudgetTest {
     }
 
     @Test
-    void knowsAKeyThatComesBackAndItsCopies() {
+    void recognisesAReimportedKeyAndItsCopies() {
         useUp(3);
         ObjectHandle onToken = key(3, true);
         assertRefused(encrypt(onToken, 0), Fault.KEY_EXHAUSTED);

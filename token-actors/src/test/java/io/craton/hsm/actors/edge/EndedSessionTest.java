@@ -106,7 +106,7 @@ class EndedSessionTest {
     }
 
     @Test
-    void triesAgainWhereTheJournalDoesNotForget() {
+    void triesAgainIfTheJournalDoesNotForget() {
         SessionHandle session = withAnObject();
         cluster.consensus().failToForget(id(session));
         application.close(session);
@@ -117,7 +117,7 @@ class EndedSessionTest {
 
     /** A new leader deletes the sessions that its predecessor did not get to. */
     @Test
-    void aNewLeaderForgetsWhatItReadsTheEndOf() {
+    void aNewLeaderDeletesEndedSessionsThatItReplays() {
         SessionHandle session = withAnObject();
         application.close(session);
         awaitForgotten(session);

@@ -44,7 +44,7 @@ class FailedNodeTest {
     }
 
     @Test
-    void whatItCannotDoIsDoneByAnotherNodeAndOnce() {
+    void anotherNodeExecutesItsFailedRequestsOnce() {
         TestApplication application = new TestApplication(cluster, "n1");
         SessionHandle session = application.openLoggedIn(slot);
         ObjectHandle readable = readableKey(application, session);

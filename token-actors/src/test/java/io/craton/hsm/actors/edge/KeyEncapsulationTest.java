@@ -127,7 +127,7 @@ class KeyEncapsulationTest {
      */
     @ParameterizedTest
     @MethodSource("ways")
-    void bothSidesHaveTheSameKeyWhateverTheWay(Way way) {
+    void bothSidesDeriveTheSameKeyWithEveryMethod(Way way) {
         KeyPairHandles own = pair(way, Attributes.NONE);
         Call call = application.call();
         OperationSpec toward = new OperationSpec(way.mechanism(), way.parameters(), own.publicKey());
@@ -151,7 +151,7 @@ class KeyEncapsulationTest {
 
     /** Otherwise decapsulation could reveal any key that was wrapped for the same pair. */
     @Test
-    void whatRsaGivesBackIsHeldToThePolicyOfUnwrapping() {
+    void rsaUnwrappingFollowsTheUnwrapPolicy() {
         KeyPairHandles own = pair(OAEP, Attributes.NONE);
         EncapsulatedKey sent = done(application
                 .at()
@@ -172,7 +172,7 @@ class KeyEncapsulationTest {
     }
 
     @Test
-    void aPeerInTheParametersOrALengthThatNobodyNamesIsRefused() {
+    void refusesPeerKeyParametersAndMissingLength() {
         Way way = ways().get(1);
         KeyPairHandles own = pair(way, Attributes.NONE);
         MechanismParameters named = new MechanismParameters.Ecdh(Hash.SHA_256, Octets.EMPTY, Octets.ofHex("04"));
@@ -276,7 +276,7 @@ class KeyEncapsulationTest {
 
     /** A node of an older build could not read the key in the journal. */
     @Test
-    void aKeyOfANewTypeIsNotMadeBeforeTheClusterIsRaisedToItsLevel() {
+    void refusesNewKeyTypesBeforeClusterUpgrade() {
         cluster.atLevel(
                 2,
                 () -> assertRefused(
@@ -294,7 +294,7 @@ class KeyEncapsulationTest {
     }
 
     @Test
-    void aHybridPrivateKeyComesBackUnderAnotherKey() {
+    void wrapsAndUnwrapsAHybridPrivateKey() {
         Way way = ways().getLast();
         KeyPairHandles own = pair(
                 way, Attributes.builder().put(AttributeType.EXTRACTABLE, true).build());
@@ -342,7 +342,7 @@ class KeyEncapsulationTest {
     }
 
     @Test
-    void aPrivateKeyWithASeedComesBackUnderAnotherKeyAndSigns() {
+    void anUnwrappedPrivateKeyWithASeedSigns() {
         KeyPairHandles signing = pair(
                 Mechanism.ML_DSA_KEY_PAIR_GEN,
                 ParameterSet.ML_DSA_65.number(),

@@ -72,7 +72,7 @@ class KeyLoanTest {
     }
 
     @Test
-    void goesThroughWhereverLoginSignatureAndItsRepetitionAreSent() {
+    void succeedsWhicheverNodesReceiveLoginSignatureAndRetry() {
         ObjectHandle key = askingPair(true).privateKey();
         Call login = application.call();
         done(application.at().ask(login, new HsmRequest.LoginForUse(session, key, 7, application.pin(USER_PIN))));
@@ -101,7 +101,7 @@ class KeyLoanTest {
     }
 
     @Test
-    void signsInPartsOnceAndAnewOnAnotherNodeWhenOneIsLost() {
+    void signsInPartsOnceAndAgainOnAnotherNodeWhenOneIsLost() {
         ObjectHandle key = askingPair(true).privateKey();
         assertRefused(begin(key, 1, 5), Fault.USER_NOT_LOGGED_IN);
         done(logIn(key, 5, USER_PIN));
@@ -173,7 +173,7 @@ class KeyLoanTest {
     }
 
     @Test
-    void refusesAPinForAKeyThatDoesNotAsk() {
+    void refusesAContextLoginForAnOrdinaryKey() {
         ObjectHandle key = application.ecPair(session, true).privateKey();
         assertRefused(logIn(key, 1, USER_PIN), Fault.OPERATION_NOT_INITIALIZED);
         assertRefused(logIn(new ObjectHandle(0), 1, USER_PIN), Fault.OPERATION_NOT_INITIALIZED);
@@ -182,7 +182,7 @@ class KeyLoanTest {
 
     /** A node of an older build would use such a key without the PIN, and could not read the login's record. */
     @Test
-    void noKeyAsksUntilTheClusterHasTheLevelForIt() {
+    void refusesAlwaysAuthenticateBeforeClusterUpgrade() {
         ObjectHandle key = askingPair(true).privateKey();
         cluster.atLevel(Feature.LOGIN_FOR_USE.level() - 1, () -> {
             assertRefused(logIn(key, 1, USER_PIN), Fault.OPERATION_NOT_INITIALIZED);

@@ -123,7 +123,7 @@ class KeyTransportTest {
 
     @ParameterizedTest
     @MethodSource("wrapping")
-    void aKeyComesBackAsItLeft(Mechanism mechanism) {
+    void unwrappingRestoresTheWrappedKey(Mechanism mechanism) {
         KeyPairHandles keys;
         if (mechanism.accepts(KeyType.RSA)) {
             Attributes publicKey = usable(AttributeType.WRAP)
@@ -156,7 +156,7 @@ class KeyTransportTest {
 
     @ParameterizedTest
     @EnumSource(names = {"EC", "RSA"})
-    void aPrivateKeyComesBackAndSigns(KeyType type) {
+    void anUnwrappedPrivateKeySigns(KeyType type) {
         ObjectHandle wrappingKey = secret(Mechanism.AES_KEY_GEN, usable(AttributeType.WRAP, AttributeType.UNWRAP));
         OperationSpec use = new OperationSpec(Mechanism.AES_KEY_WRAP_KWP, MechanismParameters.None.NONE, wrappingKey);
         boolean isEc = type == KeyType.EC;
@@ -184,7 +184,7 @@ class KeyTransportTest {
     }
 
     @Test
-    void aKeyThatMayNotBeReadLeavesByNoDetour() {
+    void aSensitiveKeyCannotBeExtractedIndirectly() {
         ObjectHandle key = secret(Mechanism.AES_KEY_GEN, usable(AttributeType.EXTRACTABLE));
         ObjectHandle wrappingKey = secret(Mechanism.AES_KEY_GEN, usable(AttributeType.WRAP));
         ObjectHandle couldLeave = secret(Mechanism.AES_KEY_GEN, usable(AttributeType.WRAP, AttributeType.EXTRACTABLE));
@@ -250,7 +250,7 @@ class KeyTransportTest {
     }
 
     @Test
-    void derivesAsManyBytesAsThereAreWhereTheTemplateDoesNotSay() {
+    void derivesAsManyBytesAsThereAreIfTheTemplateDoesNotSay() {
         ObjectHandle base = secret(Mechanism.GENERIC_SECRET_KEY_GEN, usable(AttributeType.DERIVE));
         MechanismParameters hkdf =
                 new MechanismParameters.Hkdf(true, true, Hash.SHA_384, Octets.EMPTY, null, Octets.EMPTY);
@@ -284,7 +284,7 @@ class KeyTransportTest {
     }
 
     @Test
-    void hkdfTakesItsSaltFromAKeyAndMakesDataToo() {
+    void hkdfTakesItsSaltFromAKeyAndCreatesDataToo() {
         ObjectHandle base = secret(Mechanism.HKDF_KEY_GEN, deriving());
         ObjectHandle salt = secret(Mechanism.GENERIC_SECRET_KEY_GEN, open().put(AttributeType.DERIVE, true));
         MechanismParameters ofKey =
@@ -355,7 +355,7 @@ class KeyTransportTest {
     }
 
     @Test
-    void aPasswordMakesTheKeyItMakesElsewhere() {
+    void derivesTheSameKeyFromAPasswordAsOtherImplementations() {
         byte[] password = "passwd".getBytes(StandardCharsets.US_ASCII);
         MechanismParameters.Password parameters = new MechanismParameters.Password(
                 Hash.SHA_256, Octets.copyOf("salt".getBytes(StandardCharsets.US_ASCII)), 1);

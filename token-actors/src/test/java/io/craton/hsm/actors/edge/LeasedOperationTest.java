@@ -89,7 +89,7 @@ class LeasedOperationTest {
     }
 
     @Test
-    void goesOnWhenTheLeaseRanOutAndWasRenewed() {
+    void continuesWhenTheLeaseRanOutAndWasRenewed() {
         begin(1);
         cluster.cut("n2");
         awaitEndOfLease();
@@ -100,7 +100,7 @@ class LeasedOperationTest {
     }
 
     @Test
-    void beginsAnewWhenItsNodeMissedThatAnotherKeyWasDestroyed() {
+    void restartsWhenItsNodeMissedThatAnotherKeyWasDestroyed() {
         ObjectHandle another = here.hmacKey(session, true);
         begin(1);
         cluster.cut("n2");
@@ -115,7 +115,7 @@ class LeasedOperationTest {
     }
 
     @Test
-    void keepsNobodyWaitingForANodeThatHadNoSessionAnyMoreWhenItWasLost() throws Exception {
+    void doesNotWaitForALostNodeWithoutSessions() throws Exception {
         here.close(session);
         // A lease that was renewed just before the cut would last longer than this.
         Waiting.assertDoesNotWaitFor(LeaseTerms.DURATION.minus(LeaseTerms.RENEWAL), () -> {

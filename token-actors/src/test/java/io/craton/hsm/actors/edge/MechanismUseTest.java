@@ -318,7 +318,7 @@ class MechanismUseTest {
     }
 
     @Test
-    void aKeyOfOneHmacSignsWithThatAlone() {
+    void anHmacSpecificKeySignsOnlyWithItsMechanism() {
         Attributes place = Attributes.builder().put(AttributeType.TOKEN, false).build();
         ObjectHandle key = secret(Mechanism.SHA256_KEY_GEN, place).secret();
         done(application.sign(session, Mechanism.SHA256_HMAC, key, DATA));
@@ -358,7 +358,7 @@ class MechanismUseTest {
     }
 
     @Test
-    void aDigestDoesNotLeaveOnceAKeyInItIsDestroyed() {
+    void withholdsADigestAfterItsKeyIsDestroyed() {
         ObjectHandle key = secret(Arrays.copyOf(DATA, 20));
         done(begin(Operation.DIGEST, SHA_256));
         done(application.at().ask(application.call(), new HsmRequest.DigestKey(session, operations, key)));

@@ -56,7 +56,7 @@ class MinorityTest {
     }
 
     @Test
-    void refusesAtOnceWhatNeedsALeaderAndGoesOnWithTheNextCall() throws Exception {
+    void refusesAtOnceWhatNeedsALeaderAndContinuesWithTheNextCall() throws Exception {
         TestApplication here = new TestApplication(cluster, "n2");
         SessionHandle session = here.openLoggedIn(slot);
         KeyPairHandles pair = here.ecPair(session, true);

@@ -36,7 +36,7 @@ class NewSessionTest {
     }
 
     @Test
-    void makesSessionObjectsAtOnce() {
+    void createsSessionObjectsAtOnce() {
         SlotId slot = cluster.freshSlot();
         TestApplication.initialize(cluster, slot);
         Set<ObjectHandle> keys = IntStream.range(0, APPLICATIONS)

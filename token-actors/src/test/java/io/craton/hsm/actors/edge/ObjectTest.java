@@ -190,7 +190,7 @@ class ObjectTest {
     }
 
     @Test
-    void givesOutKeyMaterialOnlyWhereTheKeySaysSo() {
+    void revealsKeyMaterialOnlyIfTheKeyAllowsIt() {
         ObjectHandle sensitive = application.aesKey(session, true);
         assertThat(attribute(sensitive, AttributeType.VALUE)).isInstanceOf(AttributeAnswer.Sensitive.class);
         byte[] bytes = new byte[32];

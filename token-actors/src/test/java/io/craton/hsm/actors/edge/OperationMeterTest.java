@@ -14,7 +14,7 @@ class OperationMeterTest {
     private final OperationMeter meter = new OperationMeter();
 
     @Test
-    void tellsNothingOfWhatWasNeverUsed() {
+    void reportsNothingOfWhatWasNeverUsed() {
         assertThat(meter.counts()).isEmpty();
     }
 

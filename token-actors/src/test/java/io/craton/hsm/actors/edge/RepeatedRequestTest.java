@@ -69,7 +69,7 @@ class RepeatedRequestTest {
     /** The retry's deadline is shorter than the work takes. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void answersWhatWasMadeBeforeWithoutMakingItAgain(boolean onToken) {
+    void returnsTheRecordedResultWithoutRepeatingTheChange(boolean onToken) {
         SessionHandle session = application.openLoggedIn(slot);
         Call call = application.call(ONE);
         long from = System.nanoTime();
@@ -85,7 +85,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void makesNothingForACallerWhoseTimeIsOver() {
+    void createsNothingForACallerThatTimedOut() {
         SessionHandle session = application.openLoggedIn(slot);
         int before = application.find(session).size();
         Attributes template = TestApplication.aes(true);

@@ -116,7 +116,7 @@ class RevocationTest {
     }
 
     @Test
-    void waitsForALeaseToRunOutWhereItsHolderCannotBeReached() {
+    void waitsForALeaseToRunOutIfItsHolderCannotBeReached() {
         begin(holder, holding);
         cluster.cut("n3");
         long started = System.nanoTime();
@@ -135,7 +135,7 @@ class RevocationTest {
 
     /** After any reply has shown that the key is gone, it never signs again. */
     @Test
-    void tellsNobodyOfADestructionWhileANodeThatIsCutOffStillSigns() {
+    void hidesADestructionWhileAnIsolatedNodeCanStillSign() {
         cluster.cut("n3");
         AtomicBoolean told = new AtomicBoolean();
         AtomicBoolean usedAfterwards = new AtomicBoolean();
@@ -204,7 +204,7 @@ class RevocationTest {
     }
 
     @Test
-    void signsOnUnderItsLeaseWhileNobodyLeads() {
+    void keepsSigningUnderItsLeaseWithoutALeader() {
         cluster.cut("n3");
         for (int i = 0; i < 100; i++) {
             done(sign(holder, holding));

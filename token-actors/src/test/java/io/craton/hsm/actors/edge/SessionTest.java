@@ -313,7 +313,7 @@ class SessionTest {
     }
 
     @Test
-    void closesTheSessionsOfAnApplicationWhoseFirstCallAfterAFailoverIsItsGoodbye() {
+    void closesTheSessionsOfAnApplicationThatFinalisesRightAfterAFailover() {
         application.openLoggedIn(slot);
         application.moveTo("n3");
         assertThat(placesOf(application, slot)).containsExactly("n2");
@@ -357,7 +357,7 @@ class SessionTest {
 
     /** The next leader may receive the detach and the attach in either order. */
     @Test
-    void keepsTheSessionsOfAnApplicationThatMovedWhileNobodyLed() {
+    void keepsTheSessionsOfAnApplicationThatMovedWithoutALeader() {
         SessionHandle session = application.openLoggedIn(slot);
         cluster.leadElsewhereThan("n1");
         cluster.service("n2").applicationGone(application.id());
@@ -437,7 +437,7 @@ class SessionTest {
     }
 
     @Test
-    void knowsANamedApplicationWhereverItComesFrom() {
+    void recognisesANamedApplicationFromAnySource() {
         ApplicationTicket ticket = cluster.service("n1").admit(new Peer.Named("web", "user 33"));
         assertThat(cluster.service("n2").isGenuine(ticket, new Peer.Named("web", "192.0.2.7")))
                 .isTrue();

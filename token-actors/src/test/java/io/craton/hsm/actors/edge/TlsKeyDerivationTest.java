@@ -168,7 +168,7 @@ class TlsKeyDerivationTest {
     }
 
     @Test
-    void anAgreedSecretGivesNoVersionAway() {
+    void anAgreedSecretRevealsNoVersion() {
         OperationSpec use = masterOf(premaster(), Mechanism.TLS12_MASTER_KEY_DERIVE_DH);
         Template master = Template.of(readable(false, false));
         assertRefused(

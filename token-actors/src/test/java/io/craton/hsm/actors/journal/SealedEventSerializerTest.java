@@ -58,7 +58,7 @@ class SealedEventSerializerTest {
     }
 
     @Test
-    void givesBackWhatItWasGivenOfEveryKind() {
+    void roundTripsEveryKind() {
         TokenState token = TokenMachine.evolve(TokenState.blank(new SlotId(3)), INITIALIZED);
         SessionHandle handle = SessionHandle.of(new SlotId(3), 9);
         SessionEvent created = new SessionEvent.ObjectsCreated(new SessionRequest(4), List.of(object(handle)));
@@ -173,7 +173,7 @@ class SealedEventSerializerTest {
     }
 
     @Test
-    void keepsItsNumberAndManifestsForEver() {
+    void keepsItsNumberAndManifestsPermanently() {
         assertThat(serializer.identifier()).isEqualTo(7301);
         assertThat(serializer.manifest(INITIALIZED)).isEqualTo("token.event");
         assertThat(serializer.manifest(TokenState.blank(new SlotId(0)))).isEqualTo("token.state");

@@ -61,7 +61,7 @@ class ShardGuardianTest {
     }
 
     @Test
-    void makesATokenAtTheFirstMessageForItOnly() {
+    void startsATokenActorOnlyAtItsFirstMessage() {
         guardian.tell(new ShardGuardian.LeaderReady(3, 0));
         send(7, "a");
         send(7, "b");
@@ -101,7 +101,7 @@ class ShardGuardianTest {
     }
 
     @Test
-    void makesNoSecondTokenBeforeTheFirstIsGone() {
+    void startsNoSecondTokenActorBeforeTheFirstHasStopped() {
         guardian.tell(new ShardGuardian.LeaderReady(3, 0));
         send(7, SLOW);
         probe.receiveMessage();
@@ -117,7 +117,7 @@ class ShardGuardianTest {
     }
 
     @Test
-    void makesATokenAgainAfterItFailedAndTellsItSinceWhenItIsAlone() {
+    void restartsAFailedTokenActorWithTheTimeItBecameLeader() {
         long ready = System.nanoTime();
         guardian.tell(new ShardGuardian.LeaderReady(3, ready));
         send(7, "a");
@@ -135,7 +135,7 @@ class ShardGuardianTest {
     }
 
     @Test
-    void dropsWhatIsNoMessageForATokenOrNoSlot() {
+    void dropsInvalidMessageForATokenOrNoSlot() {
         guardian.tell(new ShardGuardian.LeaderReady(3, 0));
         guardian.tell(new ToSlot(7, new NotLeader(1, Optional.empty())));
         guardian.tell(new ToSlot(-1, new Ping("a", ref())));

@@ -121,7 +121,7 @@ class ShardRouterTest {
     }
 
     @Test
-    void waitsForAMajorityWithWhatNobodyWaitsFor() throws Exception {
+    void waitsForAMajorityEvenForBackgroundWrites() throws Exception {
         moving.loseMajority();
         CompletableFuture<Pong> answer = router("n1")
                 .<Pong>askPatiently(
@@ -156,7 +156,7 @@ class ShardRouterTest {
     }
 
     @Test
-    void asksAgainWhenAnAttemptGoesUnanswered() throws Exception {
+    void retriesWhenAnAttemptGoesUnanswered() throws Exception {
         moving.lead("n2");
         ask("n1", 20).get(25, TimeUnit.SECONDS);
         silent.add("n2");
@@ -168,7 +168,7 @@ class ShardRouterTest {
     }
 
     @Test
-    void takesALateAnswerToTheFirstAttemptAndKnowsThatItIsNoRepeat() throws Exception {
+    void acceptsALateAnswerToTheFirstAttemptAndKnowsThatItIsNoRepeat() throws Exception {
         assertThat(answerLate(0)).isFalse();
     }
 
@@ -204,7 +204,7 @@ class ShardRouterTest {
     }
 
     @Test
-    void followsTheHintOfANodeThatKnowsBetter() throws Exception {
+    void followsALeaderHint() throws Exception {
         moving.lead("n1");
         ask("n2", 20).get(25, TimeUnit.SECONDS);
         moving.leadUnknownToOthers("n3", "n1");

@@ -68,7 +68,7 @@ class NodeSystemTest {
     }
 
     @Test
-    void servesAloneAndStopsInOrderWithinSeconds(@TempDir Path folder) {
+    void servesAsASingleNodeAndStopsGracefully(@TempDir Path folder) {
         try (TestCluster cluster = new TestCluster(folder, 1)) {
             NodeSystem only = cluster.start("n1");
             reaches(only, "n1");
@@ -164,7 +164,7 @@ class NodeSystemTest {
     }
 
     @Test
-    void saysInOneLineThatThePortIsInUse(@TempDir Path folder) throws IOException {
+    void reportsInOneLineThatThePortIsInUse(@TempDir Path folder) throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 1);
                 ServerSocket taken = new ServerSocket(
                         cluster.nodes().getFirst().actorPort(), 1, InetAddress.getByName(TestCluster.HOST))) {

@@ -68,7 +68,7 @@ class EndedSessionsTest {
     }
 
     @Test
-    void dropsOnlySoManyAtOnce() {
+    void limitsConcurrentDeletions() {
         Journal journal = new Journal(CompletableFuture::new);
         try (EndedSessions ended = new EndedSessions(journal, Duration.ZERO)) {
             ended.forget(sessions(EndedSessions.AT_ONCE + 1));
@@ -81,7 +81,7 @@ class EndedSessionsTest {
     }
 
     @Test
-    void givesUpAfterSomeTriesAndGoesOnWithTheNext() {
+    void givesUpAfterSomeTriesAndContinuesWithTheNext() {
         Journal journal = new Journal(() -> CompletableFuture.failedFuture(new IllegalStateException("no leader")));
         int sessions = EndedSessions.AT_ONCE + 1;
         int tries = sessions * EndedSessions.MAX_TRIES;
@@ -94,7 +94,7 @@ class EndedSessionsTest {
     }
 
     @Test
-    void leavesWhatIsMoreThanMayWait() {
+    void dropsRequestsOverTheQueueLimit() {
         Journal journal = new Journal(() -> CompletableFuture.completedFuture(null));
         try (EndedSessions ended = new EndedSessions(journal, Duration.ZERO)) {
             ended.forget(sessions(EndedSessions.MAX_WAITING));

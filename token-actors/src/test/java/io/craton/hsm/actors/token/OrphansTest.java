@@ -50,12 +50,12 @@ class OrphansTest {
     }
 
     @Test
-    void keepsEverythingAsLongAsSomebodyMayComeBack() {
+    void keepsEverythingWhileAClientMayReturn() {
         assertThat(orphans.detachments(state, LATER)).isEmpty();
     }
 
     @Test
-    void detachesFromANodeNotHeardOfForTooLong() {
+    void detachesFromANodeThatIsUnreachableForTooLong() {
         orphans.heard("n2/b", LATER - 1);
         assertThat(orphans.detachments(state, LATER + 1))
                 .containsExactly(new TokenCommand.Detach(MOVED, "n1/a/1"), new TokenCommand.Detach(STAYED, "n1/a/2"));

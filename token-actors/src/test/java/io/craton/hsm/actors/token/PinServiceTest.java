@@ -125,7 +125,7 @@ class PinServiceTest {
     }
 
     @Test
-    void waitsFiveSecondsAtMostWhereOnlyAllFailuresTogetherAreCounted() {
+    void waitsFiveSecondsAtMostIfOnlyAllFailuresTogetherAreCounted() {
         host.countsOwners = false;
         for (long millis : List.of(0L, 100L, 200L, 400L, 800L, 1600L, 3200L, 5000L, 5000L, 5000L)) {
             assertThat(waitOfNextFailure()).isEqualTo(Duration.ofMillis(millis));
@@ -148,7 +148,7 @@ class PinServiceTest {
     }
 
     @Test
-    void makesNobodyWaitForTheFailuresOfOthers() {
+    void doesNotDelayAnOwnerForTheFailuresOfOthers() {
         waitOfNextFailure();
         waitOfNextFailure();
         host.waited = Duration.ZERO;
@@ -174,7 +174,7 @@ class PinServiceTest {
     }
 
     @Test
-    void countsNothingWhereTheOwnerHasTooManyRequestsWaiting() {
+    void countsNothingIfTheOwnerHasTooManyRequestsWaiting() {
         while (host.dispatcher.requestPinTurn(APPLICATION.owner(), ELSEWHERE).isPresent()) {
             // One more that waits.
         }
@@ -216,7 +216,7 @@ class PinServiceTest {
     }
 
     @Test
-    void givesItsTurnsUpWhenTheActorStops() {
+    void releasesItsTurnsWhenTheActorStops() {
         logIn(next(), "right pin");
         logInFrom(1, "right pin");
         service.close();
@@ -322,7 +322,7 @@ class PinServiceTest {
     }
 
     @Test
-    void changesThePinThatWasMeantWhenItWasAskedFor() {
+    void changesThePinThatWasSelectedAtRequestTime() {
         List<Ticket> busy = occupyAllPlaces();
         TestInbox<TokenReply> reply = TestInbox.create();
         service.changePin(
@@ -359,7 +359,7 @@ class PinServiceTest {
     }
 
     @Test
-    void hasThoseWhoWaitAskAgainWhenTheNodeFailsWhileItChecksAPin() {
+    void makesWaitingCallersRetryWhenTheNodeFailsDuringAPinCheck() {
         Cause cause = next();
         TestInbox<TokenReply> first = logIn(cause, "right pin");
         TestInbox<TokenReply> second = logIn(cause, "right pin");

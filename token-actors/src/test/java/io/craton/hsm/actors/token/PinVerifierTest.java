@@ -60,7 +60,7 @@ class PinVerifierTest {
     }
 
     @Test
-    void recognizesAPinThatWasRightWhileSomebodyIsLoggedIn() {
+    void recognizesAPinThatWasRightWhileSomeoneIsLoggedIn() {
         assertThat(open(loggedIn, "right pin").orElseThrow().isSameAs(wrappedKey))
                 .isTrue();
         assertThat(open(loggedIn, "right pin").orElseThrow().isSameAs(loginKey)).isTrue();
@@ -68,7 +68,7 @@ class PinVerifierTest {
     }
 
     @Test
-    void derivesTheKeyAgainOnceEverybodyHasLoggedOut() {
+    void derivesTheKeyAgainOnceEveryoneHasLoggedOut() {
         open(loggedIn, "right pin").orElseThrow().close();
         assertThat(open(loggedOut, "right pin").orElseThrow().isSameAs(wrappedKey))
                 .isTrue();

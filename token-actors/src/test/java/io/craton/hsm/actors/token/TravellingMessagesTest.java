@@ -144,7 +144,7 @@ class TravellingMessagesTest {
     }
 
     @Test
-    void keepsWhatAnActorTellsItselfAtHome() {
+    void keepsAnActorsInternalMessagesLocal() {
         assertThatThrownBy(() -> serializer.toBinary(TokenMessage.Internal.Flush.FLUSH))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> serializer.toBinary(EdgeMessage.Renew.RENEW))

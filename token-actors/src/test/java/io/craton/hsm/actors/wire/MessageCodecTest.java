@@ -36,7 +36,7 @@ class MessageCodecTest {
     private final MessageCodec codec = new MessageCodec(TestMessages.registry(), new PlainReferences());
 
     @Test
-    void givesBackEveryFormOfComponent() throws MalformedMessageException {
+    void roundTripsEveryKindOfComponent() throws MalformedMessageException {
         Everything sent = everything(null);
         Everything read = (Everything) codec.decode(codec.encode(sent));
         assertThat(read).usingRecursiveComparison().ignoringFields("reference").isEqualTo(sent);
@@ -46,7 +46,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void givesBackListsOfAnyKindAsImmutableOnes() throws MalformedMessageException {
+    void deserialisesListsAsImmutable() throws MalformedMessageException {
         for (List<ObjectHandle> handles : List.of(
                 List.<ObjectHandle>of(),
                 new ArrayList<>(List.of(new ObjectHandle(2))),
@@ -67,7 +67,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void goesOnAfterAMessageThatCouldNotBeSent() throws MalformedMessageException {
+    void continuesAfterAMessageThatCouldNotBeSent() throws MalformedMessageException {
         Pong tooLarge = new Pong("n1", "x".repeat(WireLimits.MAX_MESSAGE_BYTES));
         assertThatThrownBy(() -> codec.encode(tooLarge))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -102,7 +102,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void refusesValuesThatAreNoMessages() {
+    void refusesValuesThatAreNotMessages() {
         // A string with its registered number: well formed, but not a message.
         byte[] text = {MessageCodec.VERSION, 16 + 2, 2, 'h', 'i'};
         assertThatThrownBy(() -> codec.decode(text)).isInstanceOf(MalformedMessageException.class);
@@ -142,7 +142,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void givesNothingButACheckedExceptionForRandomBytesWithinAMebibyte() {
+    void throwsOnlyCheckedExceptionsForRandomInputUpToOneMebibyte() {
         long seed = 20_261_121L;
         Random random = new Random(seed);
         byte[] good = codec.encode(everything("x"));

@@ -28,7 +28,7 @@ final class AlwaysAuthenticateTest {
     }
 
     @Test
-    void aKeyThatAsksForThePinLeavesInNoWay() {
+    void anAlwaysAuthenticateKeyCannotBeExported() {
         Attributes key = done(ObjectRules.created(ASKING)).toBuilder()
                 .put(AttributeType.EXTRACTABLE, true)
                 .put(AttributeType.SENSITIVE, false)

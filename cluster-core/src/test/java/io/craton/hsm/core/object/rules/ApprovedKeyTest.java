@@ -27,7 +27,7 @@ final class ApprovedKeyTest {
 
     @ParameterizedTest
     @EnumSource
-    void aKeyWhoseRecordDoesNotSayIsNotApproved(Kind kind) {
+    void aKeyWithoutAnApprovalFlagIsNotApproved(Kind kind) {
         Attributes old = AttributesCodec.decode(AttributesCodec.encode(object(kind)));
         boolean isKey = kind.objectClass().isKey();
         assertThat(old.has(AttributeType.VENDOR_FIPS_APPROVED)).isFalse();

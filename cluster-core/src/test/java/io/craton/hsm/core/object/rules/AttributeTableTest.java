@@ -36,7 +36,7 @@ final class AttributeTableTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyOperationAnswersForEveryAttributeAsTheTableSays(Kind kind) {
+    void everyOperationAnswersForEveryAttributeAsTheTableSpecifies(Kind kind) {
         StringBuilder table = new StringBuilder(line(List.of(
                 "attribute",
                 "create",

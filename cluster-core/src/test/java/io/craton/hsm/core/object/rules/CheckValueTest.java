@@ -49,7 +49,7 @@ final class CheckValueTest {
 
     @ParameterizedTest
     @CsvSource({"15, true, false", "15, false, true", "16, true, true"})
-    void aShortValueThatMayNotBeReadHasNone(int bytes, boolean sensitive, boolean has) {
+    void aShortSensitiveValueHasNoCheckValue(int bytes, boolean sensitive, boolean has) {
         Attributes key = object(Kind.GENERIC_SECRET).toBuilder()
                 .put(AttributeType.VALUE_LEN, bytes)
                 .put(AttributeType.SENSITIVE, sensitive)

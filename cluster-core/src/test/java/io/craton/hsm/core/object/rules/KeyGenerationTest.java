@@ -55,7 +55,7 @@ final class KeyGenerationTest {
     }
 
     @Test
-    void aGeneratedKeyRemembersHowItWasMade() {
+    void aGeneratedKeyRecordsItsMechanism() {
         Attributes key = done(ObjectRules.generatedSecretKey(Mechanism.AES_KEY_GEN, length(32)));
         assertThat(key.objectClass()).contains(ObjectClass.SECRET_KEY);
         assertThat(key.keyType()).contains(KeyType.AES);
@@ -126,7 +126,7 @@ final class KeyGenerationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"010001", "00010001", "0000000000010001", "ffffffff", "010003", "0100000001"})
-    void takesOddExponentsAbove65536WithoutTheirLeadingZeros(String hex) {
+    void acceptsOddExponentsAbove65536WithoutTheirLeadingZeros(String hex) {
         KeyPairAttributes pair = done(pair(rsa(2048, hex)));
         assertThat(pair.wanted()).isInstanceOfSatisfying(Wanted.Rsa.class, rsa -> {
             assertThat(rsa.publicExponent().at(0)).isNotZero();
@@ -217,7 +217,7 @@ final class KeyGenerationTest {
     }
 
     @Test
-    void aSecretKeyUndoesWhatItsTemplateLetsItDo() {
+    void aSecretKeyAllowsTheInverseOfItsUsages() {
         Template encrypt = Template.of(Attributes.builder()
                 .put(AttributeType.VALUE_LEN, 32)
                 .put(AttributeType.ENCRYPT, true)
@@ -252,7 +252,7 @@ final class KeyGenerationTest {
     }
 
     @Test
-    void whatDoesNotFollowFromAKeyIsNoFact() {
+    void omitsFactsThatDoNotFollowFromTheKey() {
         KeyPairAttributes pair = done(pair(rsa(2048)));
         Attributes label =
                 Attributes.builder().put(AttributeType.EXTRACTABLE, true).build();

@@ -37,7 +37,7 @@ final class KeyPolicyTest {
     }
 
     @Test
-    void aKeyLeavesUnderOneThatOnlyWrapsAndComesBackUnreadable() {
+    void wrapsUnderWrapOnlyKeysAndUnwrapsAsSensitive() {
         assertThat(KeyPolicy.STRICT.checkWrap(SECRET, WRAPPING, Mechanism.AES_KEY_WRAP))
                 .isEmpty();
         assertThat(KeyPolicy.STRICT.checkUnwrap(SECRET, WRAPPING, Mechanism.AES_KEY_WRAP))
@@ -46,7 +46,7 @@ final class KeyPolicyTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ENCRYPT", "DECRYPT", "SIGN", "VERIFY", "DERIVE"})
-    void noSensitiveKeyLeavesUnderOneThatDoesAnythingElse(AttributeType other) {
+    void wrapsSensitiveKeysOnlyUnderWrapOnlyKeys(AttributeType other) {
         Attributes versatile = with(WRAPPING, other, true);
         Attributes trusted = with(versatile, AttributeType.TRUSTED, true);
         assertThat(KeyPolicy.STRICT.checkWrap(SECRET, versatile, Mechanism.AES_KEY_WRAP))
@@ -70,7 +70,7 @@ final class KeyPolicyTest {
     }
 
     @Test
-    void noKeysLeaveThatTellEachOther() {
+    void refusesToExportRelatedKeys() {
         assertThat(KeyPolicy.STRICT.checkWrap(SECRET, WRAPPING, Mechanism.AES_GCM))
                 .contains(KeyRule.WEAK_WRAP_MECHANISM);
         assertThat(KeyPolicy.STRICT.checkWrap(SECRET, WRAPPING, Mechanism.AES_CCM))
@@ -91,7 +91,7 @@ final class KeyPolicyTest {
     }
 
     @Test
-    void noKeyLeavesUnderOneThatSomebodyMayHaveOutside() {
+    void refusesToWrapUnderAKeyThatMayBeKnownOutside() {
         Attributes brought = done(ObjectRules.created(Template.of(
                 Attributes.builder()
                         .put(ObjectClass.SECRET_KEY)
@@ -153,7 +153,7 @@ final class KeyPolicyTest {
     }
 
     @Test
-    void noPaddingTellsWhatLeftUnderAKey() {
+    void paddingRevealsNothingAboutAWrappedKey() {
         assertThat(KeyPolicy.STRICT.checkWrap(SECRET, WRAPPING, Mechanism.AES_CBC_PAD))
                 .contains(KeyRule.WEAK_WRAP_MECHANISM);
         assertThat(KeyPolicy.STRICT.checkUnwrap(SECRET, WRAPPING, Mechanism.AES_CBC_PAD))
@@ -183,7 +183,7 @@ final class KeyPolicyTest {
     }
 
     @Test
-    void compatibleAsksForNothing() {
+    void compatiblePolicyAddsNoRules() {
         Attributes both = with(WRAPPING, AttributeType.DECRYPT, true);
         Attributes readable = with(SECRET, AttributeType.SENSITIVE, false);
         assertThat(KeyPolicy.COMPATIBLE.checkChange(WRAPPING, both)).isEmpty();

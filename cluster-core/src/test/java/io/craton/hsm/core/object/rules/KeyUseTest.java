@@ -53,7 +53,7 @@ final class KeyUseTest {
 
     /** Every object, with all usages on, in every operation of every mechanism; rows that are all MECHANISM_INVALID are left out. */
     @Test
-    void everyObjectAnswersForEveryUseAsTheTableSays() {
+    void everyObjectAnswersForEveryUseAsTheTableSpecifies() {
         StringBuilder table = new StringBuilder("mechanism | operation");
         for (Kind kind : Kind.values()) {
             table.append(" | ").append(kind);
@@ -131,7 +131,7 @@ final class KeyUseTest {
         "15, false, true, ok",
         "16, true, false, ok"
     })
-    void aDigestTellsNoShortValueThatMayNotBeRead(int bytes, boolean sensitive, boolean extractable, String expected) {
+    void refusesToDigestAShortSensitiveValue(int bytes, boolean sensitive, boolean extractable, String expected) {
         Attributes key = allUsages(Kind.GENERIC_SECRET).toBuilder()
                 .put(AttributeType.VALUE_LEN, bytes)
                 .put(AttributeType.SENSITIVE, sensitive)
@@ -195,7 +195,7 @@ final class KeyUseTest {
 
     @ParameterizedTest
     @MethodSource("inputsOfDerivations")
-    void aDerivationCountsOnceAndTakesNoMoreThanItsLimit(List<KdfField> fields, boolean fit) {
+    void aDerivationCountsOnceAndAcceptsNoMoreThanItsLimit(List<KdfField> fields, boolean fit) {
         MechanismParameters kdf = new MechanismParameters.CounterKdf(Hash.SHA_256, fields);
         assertThat(ObjectRules.parametersFit(Mechanism.SP800_108_COUNTER_KDF, kdf)
                         .isDone())
@@ -290,7 +290,7 @@ final class KeyUseTest {
     }
 
     @Test
-    void aSignatureThatHashesTakesNoOtherHashForPss() {
+    void pssRefusesAHashOtherThanTheMechanisms() {
         MechanismParameters sha384 = new MechanismParameters.Pss(Hash.SHA_384, Hash.SHA_384, 48);
         assertThat(ObjectRules.parametersFit(Mechanism.SHA384_RSA_PKCS_PSS, sha384))
                 .isEqualTo(Outcome.OK);
@@ -300,7 +300,7 @@ final class KeyUseTest {
     }
 
     @Test
-    void aKeyLeavesOnlyIfItIsExtractableAndUnderAKeyThatItTrusts() {
+    void wrapsOnlyExtractableKeysUnderTrustedKeys() {
         Attributes wrappingKey = allUsages(Kind.AES);
         Attributes key = allUsages(Kind.EC_PRIVATE).toBuilder()
                 .put(AttributeType.EXTRACTABLE, true)

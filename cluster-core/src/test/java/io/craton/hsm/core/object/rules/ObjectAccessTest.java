@@ -62,7 +62,7 @@ final class ObjectAccessTest {
     }
 
     @Test
-    void refusesToJudgeWhatIsNoObject() {
+    void refusesToJudgeInvalidObject() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ObjectRules.reading(Attributes.NONE, AttributeType.LABEL));
     }

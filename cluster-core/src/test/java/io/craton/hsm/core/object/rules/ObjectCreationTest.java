@@ -38,7 +38,7 @@ final class ObjectCreationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RSA_PRIVATE", "EC_PRIVATE", "AES", "GENERIC_SECRET"})
-    void anImportedKeyWasNeitherMadeHereNorAlwaysSafe(Kind kind) {
+    void anImportedKeyIsNeitherLocalNorAlwaysSensitive(Kind kind) {
         Template safe = with(
                 with(creation(kind), AttributeType.SENSITIVE, AttributeValue.of(true)),
                 AttributeType.EXTRACTABLE,
@@ -132,7 +132,7 @@ final class ObjectCreationTest {
     }
 
     @Test
-    void takesCompressedPoints() {
+    void acceptsCompressedPoints() {
         Octets compressed = Octets.ofHex("042102" + "11".repeat(32));
         assertThat(ObjectRules.created(
                                 with(creation(Kind.EC_PUBLIC), AttributeType.EC_POINT, AttributeValue.of(compressed)))
@@ -160,7 +160,7 @@ final class ObjectCreationTest {
     }
 
     @Test
-    void aCertificateHasAValueOrAPlaceToFetchItFrom() {
+    void aCertificateHasAValueOrAUrl() {
         Template noValue = without(creation(Kind.X_509), AttributeType.VALUE);
         assertRefused(Fault.TEMPLATE_INCOMPLETE, noValue);
         assertRefused(Fault.TEMPLATE_INCOMPLETE, with(noValue, AttributeType.VALUE, AttributeValue.of(Octets.EMPTY)));
@@ -188,7 +188,7 @@ final class ObjectCreationTest {
     }
 
     @Test
-    void takesNoOtherCertificatesThanX509() {
+    void acceptsNoOtherCertificatesThanX509() {
         assertRefused(
                 Fault.ATTRIBUTE_VALUE_INVALID,
                 with(creation(Kind.X_509), AttributeType.CERTIFICATE_TYPE, AttributeValue.of(2)));
@@ -196,7 +196,7 @@ final class ObjectCreationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LABEL", "ID", "VALUE", "SUBJECT"})
-    void takesValuesUpToTheLimitAndNotOneByteMore(AttributeType type) {
+    void acceptsValuesUpToTheLimitAndNotOneByteMore(AttributeType type) {
         int limit = ObjectLimits.MAX_VALUE_BYTES;
         Template largest = with(creation(Kind.X_509), type, AttributeValue.of(octets(limit)));
         Attributes object = done(ObjectRules.created(largest));
@@ -206,7 +206,7 @@ final class ObjectCreationTest {
     }
 
     @Test
-    void takesObjectsUpToTheLimitAndNotOneByteMore() {
+    void acceptsObjectsUpToTheLimitAndNotOneByteMore() {
         int rest = ObjectLimits.MAX_OBJECT_BYTES - ObjectLimits.MAX_VALUE_BYTES;
         Template large =
                 with(creation(Kind.DATA), AttributeType.VALUE, AttributeValue.of(octets(ObjectLimits.MAX_VALUE_BYTES)));

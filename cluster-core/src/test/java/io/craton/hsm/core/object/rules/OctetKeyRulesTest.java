@@ -116,7 +116,7 @@ final class OctetKeyRulesTest {
         "SLH_DSA_SHAKE_192F, 96, 0, ok",
         "SLH_DSA_SHAKE_192F, 96, 96, ATTRIBUTE_TYPE_INVALID"
     })
-    void takesPrivateKeysOfTheirLengthAlone(ParameterSet set, int valueBytes, int seedBytes, String expected) {
+    void acceptsPrivateKeysOfTheirLengthOnly(ParameterSet set, int valueBytes, int seedBytes, String expected) {
         Outcome<Attributes> created = ObjectRules.created(privateKey(set, valueBytes, seedBytes));
         assertThat(created instanceof Outcome.Refused<Attributes>(Fault fault) ? fault.name() : "ok")
                 .isEqualTo(expected);
@@ -130,14 +130,14 @@ final class OctetKeyRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void takesPublicKeysOfTheirLengthAlone(ParameterSet set) {
+    void acceptsPublicKeysOfTheirLengthOnly(ParameterSet set) {
         assertThat(publicKey(set, set.publicBytes()).isDone()).isTrue();
         assertThat(publicKey(set, set.publicBytes() + 2).isDone()).isEqualTo(set.isCurve());
         assertThat(publicKey(set, set.publicBytes() - 1)).isEqualTo(Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID));
     }
 
     @Test
-    void theValueOfAPublicKeyNeverStandsOnThePrivateOne() {
+    void aPrivateKeyNeverHasThePublicValueAttribute() {
         KeyPairAttributes pair = done(generated(Mechanism.ML_KEM_KEY_PAIR_GEN, parameters(ParameterSet.ML_KEM_768)));
         Attributes facts =
                 Attributes.builder().put(AttributeType.VALUE, octets(1184)).build();
@@ -177,7 +177,7 @@ final class OctetKeyRulesTest {
     }
 
     @Test
-    void anEncapsulatedKeyHasAlwaysBeenKnownToSomebodyElse() {
+    void anEncapsulatedKeyIsNotAlwaysSensitive() {
         Attributes key = done(ObjectRules.encapsulated(Attributes.NONE, Template.of(Attributes.NONE)));
         assertThat(key.keyType()).contains(KeyType.GENERIC_SECRET);
         assertThat(key.flag(AttributeType.SENSITIVE)).isTrue();

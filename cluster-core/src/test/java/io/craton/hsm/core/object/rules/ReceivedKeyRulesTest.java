@@ -25,7 +25,7 @@ final class ReceivedKeyRulesTest {
     }
 
     @Test
-    void anUnwrappedKeyHasBeenElsewhere() {
+    void anUnwrappedKeyIsNotLocal() {
         Attributes key = done(ObjectRules.unwrapped(Attributes.NONE, Template.of(aes().build())));
         assertThat(key.flag(AttributeType.LOCAL)).isFalse();
         assertThat(key.flag(AttributeType.ALWAYS_SENSITIVE)).isFalse();
@@ -36,7 +36,7 @@ final class ReceivedKeyRulesTest {
     }
 
     @Test
-    void refusesToUnwrapWhatIsNoKeyWithAValue() {
+    void refusesToUnwrapInvalidKeyWithAValue() {
         assertThat(ObjectRules.unwrapped(
                         Attributes.NONE,
                         Template.of(
@@ -78,7 +78,7 @@ final class ReceivedKeyRulesTest {
     }
 
     @Test
-    void aKeyAddsItsTemplateToWhatComesOutOfIt() {
+    void appliesTheUnwrapTemplateToUnwrappedKeys() {
         Attributes added = Attributes.builder()
                 .put(AttributeType.SENSITIVE, true)
                 .put(AttributeType.DECRYPT, false)

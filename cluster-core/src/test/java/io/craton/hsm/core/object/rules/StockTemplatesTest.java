@@ -41,7 +41,7 @@ final class StockTemplatesTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void takesTheTemplatesOfStockClients(String line) {
+    void acceptsTheTemplatesOfStockClients(String line) {
         String[] words = line.strip().split(" ", 3);
         String rest = words[2];
         switch (words[1]) {

@@ -20,7 +20,7 @@ final class TrustTest {
     private static final List<Optional<Role>> OTHERS = List.of(Optional.empty(), Optional.of(Role.USER));
 
     @Test
-    void theOfficerAloneTrusts() {
+    void onlyTheSecurityOfficerSetsTrusted() {
         for (Attributes before : List.of(Attributes.NONE, ORDINARY)) {
             assertThat(ObjectRules.checkTrust(before, TRUSTED, OFFICER)).isEmpty();
             for (Optional<Role> other : OTHERS) {
@@ -31,7 +31,7 @@ final class TrustTest {
     }
 
     @Test
-    void theOfficerAloneChangesAndCopiesWhatIsTrusted() {
+    void onlyTheSecurityOfficerChangesAndCopiesTrustedObjects() {
         assertThat(ObjectRules.checkTrust(TRUSTED, ORDINARY, OFFICER)).isEmpty();
         for (Optional<Role> other : OTHERS) {
             assertThat(ObjectRules.checkTrust(TRUSTED, ORDINARY, other)).contains(KeyRule.ONLY_SO_CHANGES_TRUSTED);

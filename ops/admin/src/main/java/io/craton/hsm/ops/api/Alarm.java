@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.ops.audit.Trouble;
+import io.craton.hsm.ops.audit.AuditProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,13 +24,16 @@ public record Alarm(String severity, String subject, String words) {
     private static final String WARNING = "warning";
 
     static List<Alarm> of(
-            ClusterView.FailureTolerance tolerance, List<ClusterView.Node> nodes, List<Trouble> troubles, Instant now) {
+            ClusterView.FailureTolerance tolerance,
+            List<ClusterView.Node> nodes,
+            List<AuditProblem> problems,
+            Instant now) {
         List<Alarm> critical = new ArrayList<>();
         List<Alarm> warnings = new ArrayList<>();
         if (!tolerance.quorum()) {
             critical.add(new Alarm(CRITICAL, "cluster", "No quorum: " + tolerance.words() + "."));
         }
-        troubles.forEach(trouble -> critical.add(new Alarm(CRITICAL, trouble.node(), trouble.message())));
+        problems.forEach(problem -> critical.add(new Alarm(CRITICAL, problem.node(), problem.message())));
         for (ClusterView.Node node : nodes) {
             if (!node.answers()) {
                 critical.add(new Alarm(CRITICAL, node.name(), "Not responding. Check its log or restart it."));

@@ -30,7 +30,7 @@ final class BackupResource {
 
     private RouteResult<Backup> create() {
         try {
-            Backups.Made created = access.makeBackup();
+            Backups.Backup created = access.makeBackup();
             return RouteResult.of(new Backup(
                     access.self().node(),
                     created.file().toString(),

@@ -46,6 +46,6 @@ final class ClusterResource {
 
     private RouteResult<ClusterView> view(AdminService admin) {
         return RouteResult.of(ClusterView.of(
-                clusterName, admin.self(), admin.nodes(), node.audit().troubles()));
+                clusterName, admin.self(), admin.nodes(), node.audit().problems()));
     }
 }

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
-import io.craton.hsm.ops.audit.Trouble;
+import io.craton.hsm.ops.audit.AuditProblem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,8 +122,8 @@ public record ClusterView(
 
     public record Backend(String name, String version, boolean usable, String detail) {}
 
-    /** @param troubles the audit log problems that the node {@code self} knows of */
-    public static ClusterView of(String name, String self, List<NodeAnswer> answers, List<Trouble> troubles) {
+    /** @param problems the audit log problems that the node {@code self} knows of */
+    public static ClusterView of(String name, String self, List<NodeAnswer> answers, List<AuditProblem> problems) {
         List<NodeDescription> described =
                 answers.stream().flatMap(answer -> description(answer).stream()).toList();
         Map<String, Long> committed = new HashMap<>();
@@ -137,7 +137,7 @@ public record ClusterView(
                 name,
                 self,
                 tolerance,
-                Alarm.of(tolerance, nodes, troubles, Instant.now()),
+                Alarm.of(tolerance, nodes, problems, Instant.now()),
                 described.stream()
                         .map(NodeDescription::version)
                         .distinct()

@@ -25,7 +25,7 @@ public interface NodeAccess {
     Optional<ApprovalService> approvals();
 
     /** Creates a backup of this node's replicas. Blocks. */
-    Backups.Made makeBackup() throws BackupException;
+    Backups.Backup makeBackup() throws BackupException;
 
     /** Runs this node's known-answer tests again; {@link #self} then has the results. May block for seconds. */
     void repeatSelfTests();

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.http;
 
-import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.api.Access;
@@ -121,11 +121,7 @@ final class Dispatcher {
                             yield once(route, request, id, operator);
                         }
                         audit.denied(route, operator, request.source(), request.pathParameters(), id);
-                        yield problem(
-                                Problem.of(
-                                        ProblemKind.NOT_ALLOWED,
-                                        PermissionTable.denial(permission)),
-                                id);
+                        yield problem(Problem.of(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission)), id);
                     }
                 };
         };

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.jmx;
 
-import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
@@ -152,10 +152,7 @@ final class CallGuard implements InvocationHandler {
             trail.refused(new Actor.Person(operator.id().toString(), source()), act(arguments), "NOT_ALLOWED", "");
         }
         CALLS.info("{} refused: {}", operator.id(), call);
-        throw new SecurityException(
-                isRead
-                        ? PermissionTable.denial(Permission.VIEW_STATUS)
-                        : FORBIDDEN);
+        throw new SecurityException(isRead ? PermissionTable.denial(Permission.VIEW_STATUS) : FORBIDDEN);
     }
 
     /** The administration API checks the permission and writes the audit record. */

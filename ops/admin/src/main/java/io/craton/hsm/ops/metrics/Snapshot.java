@@ -33,7 +33,7 @@ public final class Snapshot {
                         readings.clusterName(),
                         admin.self(),
                         admin.lastKnown(),
-                        node.audit().troubles()));
+                        node.audit().problems()));
     }
 
     public Instant time() {

@@ -115,7 +115,7 @@ class ApprovalGateTest {
     }
 
     @Test
-    void doesWhatTwoOthersHaveApprovedOnceForWhoAskedForIt() {
+    void executesOnceForTheRequesterAfterTwoApprovals() {
         String id = pending(init(ANNE, "x", "1234"));
         assertThat(approve(BOB, id).words()).isEqualTo("Waiting for 1 more approval.");
         assertThat(pending(init(ANNE, "x", "1234"))).isEqualTo(id);
@@ -139,7 +139,7 @@ class ApprovalGateTest {
     }
 
     @Test
-    void anotherTextOrAnotherSecretNeedsApprovalAnew() {
+    void aChangedRequestOrSecretNeedsANewApproval() {
         String id = pending(init(ANNE, "x", "1234"));
         approve(BOB, id);
         approve(CAROL, id);
@@ -161,7 +161,7 @@ class ApprovalGateTest {
     }
 
     @Test
-    void takesVotesOnlyFromOthersWhoCouldMakeTheChange() {
+    void acceptsVotesOnlyFromOthersWhoCouldMakeTheChange() {
         Operator self = operator("anne", Role.SECURITY_OFFICER, Role.APPROVER);
         String id = pending(init(ANNE, "x", "1234"));
 
@@ -172,7 +172,7 @@ class ApprovalGateTest {
     }
 
     @Test
-    void aDenialEndsARequestAndTheNextOneSaysSo() {
+    void aDenialEndsARequestAndIsReportedOnTheNextAttempt() {
         String id = pending(init(ANNE, "x", "1234"));
         assertThat(value(about(BOB, "POST", "/deny", id), ApprovalEntry.class).words())
                 .startsWith("Denied by certificate:bob");
@@ -183,7 +183,7 @@ class ApprovalGateTest {
     }
 
     @Test
-    void anApprovalOutlivesARefusalAndIsSpentWhereItMayHaveBeenDone() {
+    void anApprovalSurvivesARefusalButNotAnUnknownOutcome() {
         String id = pending(init(ANNE, "x", "1234"));
         approve(BOB, id);
         approve(CAROL, id);
@@ -201,7 +201,7 @@ class ApprovalGateTest {
     }
 
     @Test
-    void knowsARequestAgainThatComesThroughAnotherTokenSession() {
+    void recognisesARequestRepeatedThroughAnotherTokenSession() {
         Map<String, String> first = Map.of("token-session", session(1), "object", "42");
         Map<String, String> second = Map.of("token-session", session(1), "object", "42");
         Map<String, String> otherSlot = Map.of("token-session", session(0), "object", "42");
@@ -228,7 +228,7 @@ class ApprovalGateTest {
     }
 
     @Test
-    void refusesWhatNobodyCouldReadAndWhatCannotBeFiled() {
+    void refusesUnreadableAndUnstorableRequests() {
         assertRefused(init(ANNE, "x".repeat(ApprovalLimits.MAX_TEXT_CHARS), "1234"), 413, null);
         fixture.approvals = Optional.empty();
         assertRefused(init(ANNE, "x", "1234"), 503, null);

@@ -14,7 +14,7 @@ class ClusterViewTest {
     private static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
 
     @Test
-    void saysThatOneMoreNodeMayFailWhileAllThreeAnswer() {
+    void reportsThatOneMoreNodeMayFailWhileAllThreeAnswer() {
         ClusterView view = view(
                 described("n1", Role.LEADER, 10),
                 described("n2", Role.FOLLOWER, 9),
@@ -28,7 +28,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void saysThatNoFurtherNodeMayFailWhenOneOfThreeIsSilent() {
+    void reportsThatNoFurtherNodeMayFailWhenOneOfThreeIsSilent() {
         ClusterView view = view(
                 described("n1", Role.LEADER, 10),
                 new NodeAnswer.Silent("n2", Optional.of(NOW)),
@@ -55,7 +55,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void saysHowManyNodesAreMissingForAQuorum() {
+    void reportsHowManyNodesAreMissingForAQuorum() {
         ClusterView view = view(
                 described("n1", Role.CANDIDATE, 10),
                 new NodeAnswer.Silent("n2", Optional.empty()),

@@ -86,7 +86,7 @@ public record FakeNode(
     public void repeatSelfTests() {}
 
     @Override
-    public Backups.Made makeBackup() throws BackupException {
+    public Backups.Backup makeBackup() throws BackupException {
         throw new BackupException("no backup was made: nothing is kept here");
     }
 }

@@ -78,7 +78,7 @@ final class Fixture implements NodeAccess, AutoCloseable {
     }
 
     @Override
-    public Backups.Made makeBackup() throws BackupException {
+    public Backups.Backup makeBackup() throws BackupException {
         throw new BackupException("no backup was made: nothing is kept here");
     }
 

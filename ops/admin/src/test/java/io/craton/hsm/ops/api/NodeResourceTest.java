@@ -61,21 +61,21 @@ class NodeResourceTest {
     }
 
     @Test
-    void hasTheNodeThatIsAskedTestItselfAgain() {
+    void runsSelfTestsOnTheRequestedNode() {
         NodeTests tests = value(call("POST", "/api/v1/self-tests", new Nothing()), NodeTests.class);
         assertThat(tests.node()).isEqualTo("n1");
         assertThat(fixture.selfTests).isOne();
     }
 
     @Test
-    void movesLeadershipOrSaysWhyNot() {
+    void movesLeadershipOrReportsWhyNot() {
         value(lead("g1", "n1"), Done.class);
         assertRefused(lead("g1", "n2"), 409, null);
         assertRefused(lead("g9", "n1"), 404, null);
     }
 
     @Test
-    void drainsOrSaysWhyNot() {
+    void drainsOrReportsWhyNot() {
         value(drain("n1"), Done.class);
         assertRefused(drain("n2"), 503, "DEVICE_ERROR");
         assertRefused(drain("n9"), 404, null);

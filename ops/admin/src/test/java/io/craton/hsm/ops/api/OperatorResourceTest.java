@@ -72,7 +72,7 @@ class OperatorResourceTest {
     }
 
     @Test
-    void showsAnOperatorsSessionsAndNothingThatLeadsToOne() {
+    void showsAnOperatorsSessionsWithoutTheirTokens() {
         Octets token = signIn(ANNE);
         OperatorEntry anne = list(null, null).operators().getFirst();
         assertThat(anne.name()).isEqualTo("anne");
@@ -102,7 +102,7 @@ class OperatorResourceTest {
     }
 
     @Test
-    void unlocksANameAndSaysWhenThereWasNothingToUnlock() {
+    void unlocksANameAndReportsWhenThereWasNothingToUnlock() {
         for (int i = 0; i < SignInLimits.MAX_NAME_FAILURES; i++) {
             var _ = state.submit(new SignInCommand.CountAttempt(
                     System.currentTimeMillis() + i * SignInLimits.MAX_BACK_OFF_MILLIS,
@@ -143,7 +143,7 @@ class OperatorResourceTest {
     }
 
     @Test
-    void refusesWhatCanBeNobody() {
+    void refusesInvalidIdentities() {
         for (Subject nobody :
                 List.of(new Subject("LDAP", "anne"), new Subject("ldap", ""), new Subject("ldap", "a\n"))) {
             assertRefused(call("POST", "/unlock", nobody), 400, null);

@@ -124,7 +124,7 @@ class TokenResourcesTest {
     }
 
     @Test
-    void opensATokenSessionForItsOwnerAlone() {
+    void opensATokenSessionForItsOwnerOnly() {
         String session = open(USER_PIN);
         assertRefused(open(pin("wrong")), 422, "PIN_INCORRECT");
         value(search(session, null, null, null), Objects.class);
@@ -157,7 +157,7 @@ class TokenResourcesTest {
     }
 
     @Test
-    void makesKeysOfEveryTypeAndRefusesWhatItDoesNotKnow() {
+    void createsKeysOfEveryTypeAndRefusesUnknownValues() {
         String session = open(USER_PIN);
         assertThat(value(make(session, "rsa", null, null, null), Generated.class)
                         .publicKey())
@@ -180,7 +180,7 @@ class TokenResourcesTest {
     }
 
     @Test
-    void makesNoKeyWithoutAPin() {
+    void createsNoKeyWithoutAPin() {
         Opened opened = value(open((Pin) null), Opened.class);
         assertRefused(make(opened.tokenSession(), "aes", null, null, null), 409, "USER_NOT_LOGGED_IN");
     }

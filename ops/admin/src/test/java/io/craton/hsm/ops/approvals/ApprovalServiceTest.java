@@ -107,7 +107,7 @@ class ApprovalServiceTest {
     }
 
     @Test
-    void putsOnRecordOnceThatARequestHasExpired() {
+    void auditsAnExpiredRequestOnce() {
         StoredRequest stored = waits(ask(here, "all", "a"));
         clock.advance(Duration.ofMillis(ApprovalLimits.OPEN_MILLIS));
         here.sweep();
@@ -129,7 +129,7 @@ class ApprovalServiceTest {
     }
 
     @Test
-    void isClosedUntilEveryNodeCouldReadWhatWaits() {
+    void isDisabledUntilEveryNodeCanReadPendingRequests() {
         assertThat(here.isOpen()).isTrue();
         level = new ClusterLevel(Feature.APPROVALS.level() - 1);
         assertThat(here.isOpen()).isFalse();

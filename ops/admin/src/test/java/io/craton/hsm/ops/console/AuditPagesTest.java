@@ -84,7 +84,7 @@ class AuditPagesTest {
     }
 
     @Test
-    void showsTheNewestRecordsAndTheWayToOlderOnes() {
+    void showsTheNewestRecordsAndALinkToOlderOnes() {
         String page = page(false, Map.of());
         assertThat(page)
                 .contains(
@@ -108,14 +108,14 @@ class AuditPagesTest {
     }
 
     @Test
-    void asksAgainByItselfOnlyWhileItIsFollowed() {
+    void pollsOnlyWhileWatched() {
         assertThat(page(false, Map.of())).doesNotContain("every 5s");
         assertThat(page(false, Map.of("follow", "yes", "operation", "act60")))
                 .contains("hx-trigger=\"every 5s\"", "/audit?follow=yes&amp;operation=act60");
     }
 
     @Test
-    void isForThoseAloneWhoMayReadTheLog() {
+    void requiresPermissionToReadTheLog() {
         Page refused = pages.audit(request(Role.OPERATOR), new PageRequest(Map.of(), Map.of(), false));
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.html()).doesNotContain("Act60", "href=\"/audit\"");

@@ -83,7 +83,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void whatStandsInAnAddressIsNotPutIntoACommand() {
+    void urlContentIsNotInsertedIntoCommands() {
         Pages.Renderer page = Objects.requireNonNull(pages.all().get("/sessions"));
         assertThat(taken(page.render(request(), new PageRequest(Map.of(), Map.of("slot", "0; rm -rf /"), false))))
                 .isEqualTo("craton-admin session list --slot 0");

@@ -142,7 +142,7 @@ class ConsoleAuthenticatorTest {
         public void repeatSelfTests() {}
 
         @Override
-        public Backups.Made makeBackup() throws BackupException {
+        public Backups.Backup makeBackup() throws BackupException {
             throw new BackupException("no backup was made: nothing is kept here");
         }
 

@@ -54,7 +54,7 @@ class FormTest {
     }
 
     @Test
-    void writesNothingPlainThatIsNoNumberOrTruth() throws IOException {
+    void writesOnlyNumbersAndBooleansUnquoted() throws IOException {
         var json = new ObjectMapper().readTree(read("bits=1%2C%22x%22%3A2").json(List.of("bits"), List.of("bits")));
         assertThat(json.path("bits").asText()).isEqualTo("1,\"x\":2");
         assertThat(json.size()).isEqualTo(1);

@@ -41,7 +41,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void namesTheOnesThatHaveATokenOpenAndLetsGoOfOneThatHasEnded() {
+    void namesTheOnesThatHaveATokenOpenAndReleasesOneThatHasEnded() {
         SessionToken open = token();
         SessionToken none = token();
         sessions.of(none, ANNE);
@@ -55,7 +55,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void letsGoOfTheOneThatWasNotUsedForLongestWhenThereAreTooMany() {
+    void evictsTheLeastRecentlyUsedEntry() {
         SessionToken first = token();
         SessionToken second = token();
         ConsoleSession used = sessions.of(first, ANNE);

@@ -20,7 +20,7 @@ class RateHistoryTest {
     private final RateHistory history = new RateHistory();
 
     @Test
-    void tellsTheRateOfAllNodesTogether() {
+    void reportsTheRateOfAllNodesTogether() {
         history.add(List.of(node("n1", 100), node("n2", 10)), 0);
         history.add(List.of(node("n1", 140), node("n2", 20)), 2 * SECOND);
 
@@ -32,7 +32,7 @@ class RateHistoryTest {
     }
 
     @Test
-    void countsNothingForANodeThatWasSilentOrBeganAnew() {
+    void countsNothingForANodeThatWasSilentOrRestarted() {
         history.add(List.of(node("n1", 1_000), silent("n2")), 0);
         history.add(List.of(node("n1", 5), node("n2", 900)), SECOND);
 

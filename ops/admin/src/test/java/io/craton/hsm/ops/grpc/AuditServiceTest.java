@@ -126,7 +126,7 @@ class AuditServiceTest {
     }
 
     @Test
-    void tellsEverythingOfARecord() throws Exception {
+    void returnsAllFieldsOfARecord() throws Exception {
         node.write(1, 10);
 
         Entry refused = olga().search(SearchRequest.getDefaultInstance()).next();
@@ -233,7 +233,7 @@ class AuditServiceTest {
     }
 
     @Test
-    void followsWhatIsWrittenLaterAndGoesOnAfterTheLastRecordReceived() throws Exception {
+    void followsWhatIsWrittenLaterAndContinuesAfterTheLastRecordReceived() throws Exception {
         node.write(1, 5);
         Iterator<Entry> resumed =
                 olga().follow(FollowRequest.newBuilder().setAfter(3).build());
@@ -256,7 +256,7 @@ class AuditServiceTest {
     }
 
     @Test
-    void refusesToGoOnAfterARecordThatThisNodeDoesNotHave() throws Exception {
+    void refusesToContinueAfterARecordThatThisNodeDoesNotHave() throws Exception {
         node.write(1, 5);
 
         assertEnds(
@@ -266,7 +266,7 @@ class AuditServiceTest {
     }
 
     @Test
-    void aCallerWhoGoesLeavesNothingBehind() throws Exception {
+    void aCallerThatDisconnectsLeavesNoState() throws Exception {
         node.write(1, 8_000);
         SlowReader reader = new SlowReader();
         AuditGrpc.newStub(node.as("olga")).search(SearchRequest.getDefaultInstance(), reader);

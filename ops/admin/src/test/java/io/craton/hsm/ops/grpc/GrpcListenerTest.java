@@ -82,7 +82,7 @@ class GrpcListenerTest {
     }
 
     @Test
-    void refusesWhoShowsNothing() throws Exception {
+    void refusesACallerWithoutCredentials() throws Exception {
         ManagedChannel nobody = node.anonymous();
 
         assertRefused(
@@ -98,7 +98,7 @@ class GrpcListenerTest {
     }
 
     @Test
-    void refusesWhatTheRolesDoNotAllowAndPutsItOnRecord() throws Exception {
+    void refusesAndAuditsUnauthorisedRequests() throws Exception {
         AuditGrpc.AuditBlockingStub vera = AuditGrpc.newBlockingStub(node.as("vera"));
 
         assertRefused(
@@ -112,7 +112,7 @@ class GrpcListenerTest {
     }
 
     @Test
-    void letsInTheTokenOfASignInUntilThatIsOver() throws Exception {
+    void acceptsASessionTokenUntilTheSignInEnds() throws Exception {
         var token = node.signIn("vera");
         ClusterGrpc.ClusterBlockingStub vera =
                 ClusterGrpc.newBlockingStub(node.anonymous()).withInterceptors(GrpcNode.bearer(token));
@@ -124,7 +124,7 @@ class GrpcListenerTest {
     }
 
     @Test
-    void tellsHowNodesAndTokensAre() throws Exception {
+    void reportsNodeAndTokenStatus() throws Exception {
         InMemoryNode.withDemoToken().failUserLogin();
         ManagedChannel vera = node.as("vera");
 
@@ -150,7 +150,7 @@ class GrpcListenerTest {
     }
 
     @Test
-    void tellsEverybodyTheHealthOfEachService() throws Exception {
+    void reportsServiceHealthWithoutAuthentication() throws Exception {
         ManagedChannel nobody = node.anonymous();
 
         assertThat(health(nobody, "")).isEqualTo(ServingStatus.SERVING);
@@ -217,7 +217,7 @@ class GrpcListenerTest {
     }
 
     @Test
-    void takesNoMessageBeyondItsLimit() throws Exception {
+    void acceptsNoMessageBeyondItsLimit() throws Exception {
         // The message also contains the field's tag and a three-byte length.
         String longest = "x".repeat(GrpcListener.MAX_MESSAGE_BYTES - 4);
 
@@ -232,7 +232,7 @@ class GrpcListenerTest {
     }
 
     @Test
-    void idleConnectionsKeepNobodyOut() throws Exception {
+    void idleConnectionsDoNotBlockOthers() throws Exception {
         List<Socket> idle = new ArrayList<>();
         try {
             for (int i = 0; i <= OpenConnections.MAX_PER_SOURCE; i++) {

@@ -97,7 +97,7 @@ class MessagesTest {
     }
 
     @Test
-    void aSearchIsWhatTheApiSearchesFor() {
+    void searchesLikeTheApi() {
         Set<String> expected =
                 new HashSet<>(names(route(AdminOperation.AUDIT_SEARCH).request()));
         expected.remove("cursor");

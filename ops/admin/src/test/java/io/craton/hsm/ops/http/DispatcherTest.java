@@ -82,7 +82,7 @@ class DispatcherTest {
                     call.request().limit() == null ? -1 : call.request().limit(), "")));
 
     @Test
-    void carriesOutWhatTheOperatorMay() throws IOException {
+    void executesPermittedOperations() throws IOException {
         ApiResponse answer = post("{\"name\":\"x\",\"pin\":\"1234\"}");
 
         assertThat(answer.status()).isEqualTo(200);
@@ -91,7 +91,7 @@ class DispatcherTest {
     }
 
     @Test
-    void putsEveryChangeOnRecordAndWhoWasKeptFromIt() {
+    void auditsEveryChangeAndEveryDenial() {
         post("{\"name\":\"x\",\"pin\":\"1234\"}");
         post("{\"name\":\"refused\",\"pin\":\"1234\"}");
         post("{\"name\":\"defect\",\"pin\":\"1234\"}");
@@ -110,7 +110,7 @@ class DispatcherTest {
     }
 
     @Test
-    void changesNothingThatCannotBePutOnRecord() throws IOException {
+    void changesNothingThatCannotBeAudited() throws IOException {
         trail.writable = false;
         assertProblem(post("{\"name\":\"x\",\"pin\":\"1234\"}"), 503, "unavailable");
         assertThat(carriedOut).hasValue(0);
@@ -125,7 +125,7 @@ class DispatcherTest {
     }
 
     @Test
-    void refusesWhomTheGateDoesNotKnow() throws IOException {
+    void refusesAnUnknownCaller() throws IOException {
         caller = Decision.Anonymous.ANONYMOUS;
         assertProblem(post("{}"), 401, "not-signed-in");
 
@@ -145,7 +145,7 @@ class DispatcherTest {
     }
 
     @Test
-    void saysWhichFieldIsWrongWithoutRepeatingWhatItHolds() throws IOException {
+    void reportsWhichFieldIsWrongWithoutRepeatingWhatItHolds() throws IOException {
         assertDetail(post("{\"name\":\"x\"}"), "the field /pin is missing.");
         assertDetail(post("{\"name\":\"x\",\"pin\":null}"), "the field /pin is missing.");
         assertDetail(
@@ -167,7 +167,7 @@ class DispatcherTest {
     }
 
     @Test
-    void takesNothingButJson() throws IOException {
+    void acceptsNothingButJson() throws IOException {
         assertProblem(
                 dispatcher.serve(order, request("name=x", "application/x-www-form-urlencoded", null)),
                 415,
@@ -181,7 +181,7 @@ class DispatcherTest {
     }
 
     @Test
-    void bindsTheQueryAndRefusesWhatItDoesNotKnow() throws IOException {
+    void bindsTheQueryAndRefusesUnknownValues() throws IOException {
         assertThat(json(get(Map.of("limit", List.of("12")))).get("number").asInt())
                 .isEqualTo(12);
         assertThat(json(get(Map.of())).get("number").asInt()).isEqualTo(-1);
@@ -191,7 +191,7 @@ class DispatcherTest {
     }
 
     @Test
-    void makesAProblemDocumentOfWhatATokenRefuses() throws IOException {
+    void createsAProblemDocumentOfWhatATokenRefuses() throws IOException {
         ApiResponse answer = post("{\"name\":\"refused\",\"pin\":\"1\"}");
         assertProblem(answer, 423, "pin-locked");
         assertThat(json(answer).get("fault").asText()).isEqualTo("PIN_LOCKED");
@@ -200,14 +200,14 @@ class DispatcherTest {
     }
 
     @Test
-    void tellsTheCallerNothingOfADefect() throws IOException {
+    void hidesInternalErrorsFromTheCaller() throws IOException {
         ApiResponse answer = post("{\"name\":\"defect\",\"pin\":\"1\"}");
         assertProblem(answer, 500, "defect");
         assertThat(new String(answer.body(), UTF_8)).doesNotContain("secret detail");
     }
 
     @Test
-    void carriesOutARequestWithAKeyOnce() throws IOException {
+    void executesARequestWithAKeyOnce() throws IOException {
         String body = "{\"name\":\"x\",\"pin\":\"1\"}";
         ApiResponse first = dispatcher.serve(order, request(body, "application/json", "key-1"));
         ApiResponse second = dispatcher.serve(order, request(body, "application/json", "key-1"));
@@ -263,7 +263,7 @@ class DispatcherTest {
     }
 
     @Test
-    void readsAFormWhereARouteTakesOneAndPassesOverWhatItDoesNotName() throws IOException {
+    void readsAFormIfARouteTakesOneAndPassesOverWhatItDoesNotName() throws IOException {
         Route<Told, Told> form = new Route<>(
                 AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT,
                 Told.class,
@@ -311,7 +311,7 @@ class DispatcherTest {
     }
 
     @Test
-    void countsWhatNoRouteTakesTowardsTheLimitToo() throws IOException {
+    void countsUnroutedRequestsTowardsTheLimit() throws IOException {
         assertProblem(unknown(), 404, "not-found");
         // Over time, a few more requests are allowed.
         await().untilAsserted(() -> {

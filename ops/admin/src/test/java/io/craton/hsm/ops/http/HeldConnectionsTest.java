@@ -87,7 +87,7 @@ class HeldConnectionsTest {
     }
 
     @Test
-    void idleConnectionsKeepNobodyOutAndEnd() throws Exception {
+    void idleConnectionsDoNotBlockOthersAndTimeOut() throws Exception {
         for (int i = 0; i < 300; i++) {
             connect(2 + i % 6);
         }
@@ -97,7 +97,7 @@ class HeldConnectionsTest {
     }
 
     @Test
-    void slowRequestsKeepNobodyOutAndEnd() throws Exception {
+    void slowRequestsDoNotBlockOthersAndTimeOut() throws Exception {
         for (int i = 0; i < 120; i++) {
             Socket socket = tls.context()
                     .getSocketFactory()

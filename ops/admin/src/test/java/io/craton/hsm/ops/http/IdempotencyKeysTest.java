@@ -65,7 +65,7 @@ class IdempotencyKeysTest {
     }
 
     @Test
-    void takesPrintableKeysOfUpTo128Characters() {
+    void acceptsPrintableKeysOfUpTo128Characters() {
         assertThat(IdempotencyKeys.isKey("x".repeat(128))).isTrue();
         assertThat(IdempotencyKeys.isKey("x".repeat(129))).isFalse();
         assertThat(IdempotencyKeys.isKey("")).isFalse();

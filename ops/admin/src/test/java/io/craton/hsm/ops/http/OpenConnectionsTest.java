@@ -41,7 +41,7 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void closesTheNewestWhereAllOthersHaveACertificate() {
+    void closesTheNewestIfAllOthersHaveACertificate() {
         for (int i = 0; i < OpenConnections.MAX; i++) {
             open(i, 1);
             open.identified(i);

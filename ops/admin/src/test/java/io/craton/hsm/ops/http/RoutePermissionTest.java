@@ -106,7 +106,7 @@ class RoutePermissionTest {
 
     /** Every change supports approval, unless delaying it protects nothing. */
     @Test
-    void everyChangeCanBeMadeToNeedApprovalButAFewThatTakeNothingAway() {
+    void everyChangeSupportsApprovalExceptAFewHarmlessOnes() {
         Set<AdminOperation> harmless = Set.of(
                 AdminOperation.APPROVAL_APPROVE,
                 AdminOperation.APPROVAL_DENY,

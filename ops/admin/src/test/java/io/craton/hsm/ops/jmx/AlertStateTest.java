@@ -15,12 +15,12 @@ class AlertStateTest {
     }
 
     @Test
-    void nothingIsSaidWhileNothingChanges() {
+    void reportsNothingWhileNothingChanges() {
         assertThat(SOUND.after(SOUND).since(SOUND)).isEmpty();
     }
 
     @Test
-    void aNewLeaderIsToldAlsoWhenThereWasNoneBetween() {
+    void reportsANewLeaderEvenWithoutALeaderlessPeriod() {
         AlertState leaderless = situation(true, Map.of(), "n2", "n3").after(SOUND);
         AlertState led = situation(true, Map.of("g1", "n2"), "n2", "n3").after(leaderless);
 
@@ -30,14 +30,14 @@ class AlertStateTest {
     }
 
     @Test
-    void aLeaderThatComesBackIsNoNews() {
+    void doesNotAlertWhenTheSameLeaderReturns() {
         AlertState leaderless = situation(true, Map.of(), "n1", "n2", "n3").after(SOUND);
 
         assertThat(SOUND.after(leaderless).since(leaderless)).isEmpty();
     }
 
     @Test
-    void aLostQuorumAndItsReturnAreTold() {
+    void aLostQuorumAndItsReturnAreReported() {
         AlertState lost = situation(false, Map.of("g1", "n1"), "n1").after(SOUND);
 
         assertThat(lost.since(SOUND)).extracting(Alert::type).contains("craton.quorum.lost");
@@ -47,7 +47,7 @@ class AlertStateTest {
     }
 
     @Test
-    void aLockedPinIsToldOnce() {
+    void aLockedPinIsReportedOnce() {
         AlertState locked = new AlertState(true, SOUND.leaders(), SOUND.reachable(), Set.of("0"), Set.of());
 
         assertThat(locked.since(SOUND)).extracting(Alert::subject).containsExactly("0");
@@ -55,7 +55,7 @@ class AlertStateTest {
     }
 
     @Test
-    void anExpiringCertificateIsToldOnceAlsoWhenItsNodeWasAway() {
+    void anExpiringCertificateIsReportedOnceAlsoWhenItsNodeWasAway() {
         AlertState expiring = new AlertState(true, SOUND.leaders(), SOUND.reachable(), Set.of(), Set.of("n3 node"));
         AlertState away = situation(true, SOUND.leaders(), "n1", "n2").after(expiring);
 

@@ -68,7 +68,7 @@ class CallGuardTest {
                 "pekko:type=Cluster",
                 "jdk.management.jfr:type=FlightRecorder"
             })
-    void nobodyReachesWhatIsDangerous(String name) throws Exception {
+    void blocksDangerousMBeans(String name) throws Exception {
         MBeanServer server = as(all());
         ObjectName bean = new ObjectName(name);
 
@@ -79,14 +79,14 @@ class CallGuardTest {
     }
 
     @Test
-    void queriesDoNotNameWhatIsDangerous() throws Exception {
+    void queriesHideDangerousMBeans() throws Exception {
         assertThat(as(all()).queryNames(null, null))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(name.getDomain()).isIn("craton", "java.lang", "java.nio"));
     }
 
     @Test
-    void nobodyInvokesThePlatformChangesAttributesOrMakesBeans() throws Exception {
+    void refusesPlatformCallsAttributeChangesAndBeanCreation() throws Exception {
         MBeanServer server = as(all());
         ObjectName memory = new ObjectName("java.lang:type=Memory");
 
@@ -108,7 +108,7 @@ class CallGuardTest {
     }
 
     @Test
-    void aThreadThatServesNobodyReadsNothing() throws Exception {
+    void aThreadWithoutACallerCannotRead() throws Exception {
         MBeanServer server = as(all());
         Peer.leave();
 

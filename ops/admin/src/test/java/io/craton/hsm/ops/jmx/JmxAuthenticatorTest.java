@@ -161,7 +161,7 @@ class JmxAuthenticatorTest {
     }
 
     @Test
-    void aSecondFactorThatIsAskedForIsNeverPassedBy() {
+    void aRequiredSecondFactorCannotBeBypassed() {
         TotpEnrolment secret = enrol();
 
         now = now.plusSeconds(60);
@@ -184,7 +184,7 @@ class JmxAuthenticatorTest {
     }
 
     @Test
-    void whoHasNoSecondFactorButNeedsOneIsRefused() {
+    void refusesAnOperatorWithoutARequiredSecondFactor() {
         assertRefused("Sign-in failed", new String[] {"corp/olga", "olga"});
         now = now.plusSeconds(60);
         state.submit(new SignInCommand.AllowEnrolment(
@@ -209,7 +209,7 @@ class JmxAuthenticatorTest {
     }
 
     @Test
-    void passwordsAreRefusedWhereTheyAreSwitchedOff() {
+    void passwordsAreRefusedIfTheyAreSwitchedOff() {
         assertThatThrownBy(() -> authenticator(false).authenticate(new String[] {"corp/anne", "anne"}))
                 .isInstanceOf(SecurityException.class)
                 .hasMessageContaining("password sign-in is disabled");

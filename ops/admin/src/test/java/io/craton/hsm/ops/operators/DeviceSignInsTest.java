@@ -13,7 +13,7 @@ class DeviceSignInsTest {
     }
 
     @Test
-    void oneAddressHasRoomForEight() {
+    void allowsEightPerAddress() {
         for (int i = 0; i < DeviceSignIns.MAX_PER_SOURCE; i++) {
             assertThat(begun.take(address(1), 0)).isTrue();
         }

@@ -52,7 +52,7 @@ class OperatorGatesTest {
     }
 
     @Test
-    void aSessionThatBeganWithACertificateIsGoodWithThatOneAlone() {
+    void aCertificateSessionIsBoundToItsCertificate() {
         CertificateProvider exempt = TestSignInService.certificates(SecondFactorPolicy.NONE);
         try (OperatorSignInService service = service(exempt)) {
             SessionGate gate = gate(exempt, Optional.of(service));
@@ -89,7 +89,7 @@ class OperatorGatesTest {
     }
 
     @Test
-    void nobodyPassesWithACertificateThatMayNeedACodeWhileThatCannotBeTold() {
+    void refusesACertificateWhileItsCodeRequirementIsUnknown() {
         CertificateProvider required = TestSignInService.certificates(SecondFactorPolicy.DEFAULT);
         assertRefused(gate(required, Optional.empty()).identify(vera, Optional.empty()), Reason.PROVIDER_UNAVAILABLE);
     }

@@ -14,18 +14,18 @@ import java.util.function.Supplier;
  * @param files this node's audit files
  * @param exports this node's export progress
  * @param state the audit tree; empty while this node is starting or the cluster has no tree yet
- * @param knownTroubles the audit log problems of all nodes, as far as this node knows
+ * @param knownProblems the audit log problems of all nodes, as far as this node knows
  */
 public record AuditLogService(
         AuditFiles files,
         Exports exports,
         Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state,
-        Supplier<List<Trouble>> knownTroubles) {
+        Supplier<List<AuditProblem>> knownProblems) {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     /** Does not block. */
-    public List<Trouble> troubles() {
-        return knownTroubles.get();
+    public List<AuditProblem> problems() {
+        return knownProblems.get();
     }
 
     /** Reads the cluster's audit tree. Blocks. */

@@ -266,13 +266,13 @@ public final class AuditTreeUpdater implements AutoCloseable {
     }
 
     /** The audit log problems of all nodes, as of the last step. Thread-safe. */
-    public List<Trouble> troubles() {
-        List<Trouble> troubles =
-                new ArrayList<>(TreeStatus.of(seen, clock.instant()).troubles());
+    public List<AuditProblem> problems() {
+        List<AuditProblem> problems =
+                new ArrayList<>(TreeStatus.of(seen, clock.instant()).problems());
         if (!alarm.isEmpty() && seen.log(node).map(NodeLog::broken).orElse("").isEmpty()) {
-            troubles.add(new Trouble(node, "The node is not updating the audit tree: " + alarm + "."));
+            problems.add(new AuditProblem(node, "The node is not updating the audit tree: " + alarm + "."));
         }
-        return troubles;
+        return problems;
     }
 
     @Override

@@ -35,15 +35,15 @@ public record TreeStatus(SortedMap<String, String> broken, List<String> silent) 
     }
 
     /** The problems as messages for operators. */
-    List<Trouble> troubles() {
+    List<AuditProblem> problems() {
         return Stream.concat(
                         broken.entrySet().stream()
-                                .map(it -> new Trouble(
+                                .map(it -> new AuditProblem(
                                         it.getKey(),
                                         "The audit log was modified or rolled back: the node " + it.getValue()
                                                 + ". Keep a copy of its data directory and investigate.")),
                         silent.stream()
-                                .map(it -> new Trouble(
+                                .map(it -> new AuditProblem(
                                         it,
                                         "The node has not anchored its audit log for "
                                                 + AuditTreeUpdater.SILENCE.toMinutes()

@@ -134,7 +134,7 @@ class AttacksTest {
     }
 
     @Test
-    void writingHistoryAnewIsFoundByAnAuditorAndByTheCluster() throws Exception {
+    void auditorAndClusterDetectRewrittenHistory() throws Exception {
         change(lines -> writeAnew(lines, 3));
         assertThat(cluster.findings())
                 .hasSize(4)
@@ -175,7 +175,7 @@ class AttacksTest {
     }
 
     @Test
-    void aNodeThatKeepsItsLogToItselfIsMissed() throws Exception {
+    void detectsANodeThatWithholdsItsLog() throws Exception {
         cluster.stop("n2");
         cluster.pass(AuditTreeUpdater.SILENCE.minus(Duration.ofSeconds(30)));
         cluster.run(1);
@@ -194,7 +194,7 @@ class AttacksTest {
      * match.
      */
     @Test
-    void forgingWithTheNodesOwnKeyIsFoundByWhatTheOthersSigned() throws Exception {
+    void detectsForgeryWithTheNodesKeyThroughOtherSignatures() throws Exception {
         var signer = cluster.node("n2").signer();
         change(lines -> writeAnew(lines, 6));
         List<String> records = Files.readAllLines(segment("n2"));
@@ -241,7 +241,7 @@ class AttacksTest {
     }
 
     @Test
-    void takesANodeBackThatAnOperatorLetsBeginAnew() throws Exception {
+    void readmitsANodeThatAnOperatorHasReset() throws Exception {
         cluster.stop("n2");
         Directories.delete(cluster.directory("n2"));
         Files.delete(home.resolve("n2.key"));

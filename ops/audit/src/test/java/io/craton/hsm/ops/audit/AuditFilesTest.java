@@ -48,7 +48,7 @@ class AuditFilesTest {
     }
 
     @Test
-    void keepsBackWhatACrashMayStillTakeAway() throws Exception {
+    void withholdsWhatACrashMayStillTakeAway() throws Exception {
         for (String name : List.of(SEGMENT, TREE)) {
             byte[] whole = Files.readAllBytes(file(name));
             Files.writeString(file(name), "{\"node\":\"n1\",\"seq", StandardOpenOption.APPEND);
@@ -59,7 +59,7 @@ class AuditFilesTest {
     }
 
     @Test
-    void givesNothingElseAway() throws Exception {
+    void revealsNothingElse() throws Exception {
         Files.writeString(file("syslog.cursor"), "1");
         assertThat(files.read("syslog.cursor", 0)).isEmpty();
         assertThat(files.read("../n1.key", 0)).isEmpty();

@@ -68,7 +68,7 @@ class AuditLogTest {
     }
 
     @Test
-    void hasARecordOnDiskWhenItHasAnswered() throws Exception {
+    void syncsARecordBeforeAnswering() throws Exception {
         try (AuditLog log = open()) {
             assertThat(log.write(entry("One"))).isTrue();
             assertThat(records()).singleElement().asString().contains("\"One\"");
@@ -78,7 +78,7 @@ class AuditLogTest {
     }
 
     @Test
-    void writesWhatNobodyWaitsForSoon() throws Exception {
+    void flushesBackgroundWritesPromptly() throws Exception {
         try (AuditLog log = open()) {
             assertThat(log.writeSoon(entry("One"))).isTrue();
             Awaitility.await().until(() -> log.head().sequence() == 1);
@@ -106,7 +106,7 @@ class AuditLogTest {
     }
 
     @Test
-    void goesOnWhereItWasAfterACrashAtAnyByte() throws Exception {
+    void continuesWhereItWasAfterACrashAtAnyByte() throws Exception {
         try (AuditLog log = open()) {
             log.write(entry("One"));
             log.write(entry("Two"));
@@ -220,7 +220,7 @@ class AuditLogTest {
     }
 
     @Test
-    void refusesWhatComesAfterItsEnd() throws Exception {
+    void refusesInputAfterItsEnd() throws Exception {
         AuditLog log = open();
         log.close();
         assertThat(log.isWritable()).isFalse();

@@ -203,7 +203,7 @@ class AuditedHsmTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void putsWhatChangesATokenOrUsesAKeyOnRecord(Class<?> type) throws Exception {
+    void auditsTokenChangesAndKeyUses(Class<?> type) throws Exception {
         HsmRequest<?> request = request(type);
         next = result(request);
 
@@ -236,7 +236,7 @@ class AuditedHsmTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void doesNothingThatCannotBePutOnRecord(Class<?> type) throws Exception {
+    void doesNothingThatCannotBeAudited(Class<?> type) throws Exception {
         HsmRequest<?> request = request(type);
         trail.writable = false;
         next = result(request);
@@ -254,7 +254,7 @@ class AuditedHsmTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void tellsNobodyWhatIsNotOnRecord(Class<?> type) throws Exception {
+    void withholdsResultsThatWereNotAudited(Class<?> type) throws Exception {
         HsmRequest<?> request = request(type);
         trail.fails = true;
         next = result(request);
@@ -273,7 +273,7 @@ class AuditedHsmTest {
     }
 
     @Test
-    void putsKeyMaterialThatIsReadOnRecordBeforeItIsTold() {
+    void auditsKeyMaterialReadsBeforeAnswering() {
         List<AttributeType> asked = List.of(AttributeType.KEY_TYPE, AttributeType.VALUE);
         Pin value = new Pin();
         next = Outcome.done(List.of(new AttributeAnswer.Absent(), new AttributeAnswer.Material(value)));
@@ -301,7 +301,7 @@ class AuditedHsmTest {
     }
 
     @Test
-    void leavesOutUsesOfKeysAndNothingElseWhereToldTo() {
+    void omitsOnlyKeyUsesWhenConfigured() {
         keyUses = KeyUses.LEFT_OUT;
         OperationSpec use = new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, KEY);
         assertThat(audited().ask(CALL, new HsmRequest.Sign(SESSION, use, Input.of(new byte[1]))))
@@ -314,7 +314,7 @@ class AuditedHsmTest {
     }
 
     @Test
-    void tellsWhatWasRefusedAndWhy() {
+    void reportsWhatWasRefusedAndWhy() {
         next = Outcome.refused(Fault.PIN_INCORRECT);
         audited().ask(CALL, new HsmRequest.Login(SESSION, Role.USER, new Pin()));
         assertThat(trail.entries).singleElement().satisfies(entry -> {
@@ -325,7 +325,7 @@ class AuditedHsmTest {
     }
 
     @Test
-    void saysWhatWasAnsweredFromTheRecordOfAnEarlierAttempt() {
+    void reportsWhatWasAnsweredFromTheRecordOfAnEarlierAttempt() {
         Call call = new Call(APPLICATION, 6, 6, Long.MAX_VALUE, 0);
         call.retry().set();
         audited().ask(call, new HsmRequest.DestroyObject(SESSION, KEY));
@@ -340,7 +340,7 @@ class AuditedHsmTest {
     }
 
     @Test
-    void saysWhichUsesOfMechanismsAreApprovedServices() {
+    void reportsWhichUsesOfMechanismsAreApprovedServices() {
         OperationSpec signing = new OperationSpec(Mechanism.SHA256_RSA_PKCS, MechanismParameters.None.NONE, KEY);
         OperationSpec sealing = new OperationSpec(
                 Mechanism.AES_GCM, new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.EMPTY, 128), KEY);
@@ -355,7 +355,7 @@ class AuditedHsmTest {
     }
 
     @Test
-    void namesTheOperatorWhoseWorkItIs() {
+    void namesTheResponsibleOperator() {
         Actor.Person anne = new Actor.Person("certificate:anne", "192.0.2.1");
         OperatorTrail.as(anne, () -> audited().ask(CALL, new HsmRequest.DestroyObject(SESSION, KEY)));
         assertThat(trail.entries)

@@ -40,7 +40,7 @@ class ExportsTest {
     }
 
     @Test
-    void takesTheWordOfWhoeverHasTheRecord() throws Exception {
+    void trustsAPeerWithTheMatchingRecord() throws Exception {
         write();
         Octets second = write();
         assertThat(exports.confirm(2, second)).isTrue();
@@ -49,7 +49,7 @@ class ExportsTest {
     }
 
     @Test
-    void doesNotBelieveWhoeverHasAnotherOrNone() throws Exception {
+    void rejectsAPeerWithAWrongOrMissingRecord() throws Exception {
         Octets first = write();
         write();
         assertThat(exports.confirm(2, first)).isFalse();

@@ -109,7 +109,7 @@ class HttpReceiversTest {
     }
 
     @Test
-    void aWitnessGetsTheLatestCheckpointOnceAndAgainWhereItRefused() throws Exception {
+    void aWitnessGetsTheLatestCheckpointOnceAndAgainAfterRefusing() throws Exception {
         Checkpoint.Signed[] latest = {checkpoint(1)};
         try (CheckpointPublisher publisher =
                 new CheckpointPublisher(new CheckpointReceiver(url, Set.of()), () -> Optional.of(latest[0]))) {

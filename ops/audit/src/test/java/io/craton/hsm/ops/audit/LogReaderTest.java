@@ -29,7 +29,7 @@ class LogReaderTest {
     }
 
     @Test
-    void goesOnWhereItStoppedWithoutReadingWhatCameBefore() throws Exception {
+    void continuesWhereItStoppedWithoutReadingWhatCameBefore() throws Exception {
         LogReader reader = new LogReader(directory);
         try (AuditLog log = AuditLog.open(directory, "n1", Clock.systemUTC())) {
             for (int i = 0; i < 3; i++) {

@@ -106,7 +106,7 @@ class NewestFirstTest {
     }
 
     @Test
-    void aLogWhoseNewestSegmentIsCompressedGoesOnInAnother() throws Exception {
+    void aLogWhoseNewestSegmentIsCompressedContinuesInAnother() throws Exception {
         SegmentFiles files = new SegmentFiles(directory);
         // Simulate a crash before the first record of the newest segment.
         files.begin(head.sequence() + 1).close();

@@ -30,7 +30,7 @@ class NodeKeyFileTest {
     }
 
     @Test
-    void makesAnotherKeyForAClusterOfAnotherName() throws IOException, AuditLogException {
+    void createsAnotherKeyForAClusterOfAnotherName() throws IOException, AuditLogException {
         NoteKey second = NodeKeyFile.open(file, "craton-hsm/survivors", "n1").key();
         assertThat(second.name()).isEqualTo("craton-hsm/survivors/n1");
         assertThat(second.text().split("\\+", 3)[2]).isNotEqualTo(first.text().split("\\+", 3)[2]);
@@ -38,7 +38,7 @@ class NodeKeyFileTest {
     }
 
     @Test
-    void refusesTheKeyOfAnotherNodeAndWhatIsNone() throws IOException {
+    void refusesAnotherNodesKeyAndInvalidKeys() throws IOException {
         assertThatThrownBy(() -> NodeKeyFile.open(file, "craton-hsm/prod", "n2"))
                 .isInstanceOf(AuditLogException.class)
                 .hasMessage(file + " does not contain the audit key of n2");

@@ -92,14 +92,14 @@ class RetentionTest {
     }
 
     @Test
-    void deletesNothingThatCannotBePutOnRecord() throws Exception {
+    void deletesNothingThatCannotBeAudited() throws Exception {
         trail.fails = true;
         keep(1, 100);
         assertThat(oldest()).isEqualTo(1);
     }
 
     @Test
-    void keepsEverythingWhereNobodySaysOtherwise() throws Exception {
+    void keepsEverythingByDefault() throws Exception {
         keep(0, 100);
         assertThat(oldest()).isEqualTo(1);
     }

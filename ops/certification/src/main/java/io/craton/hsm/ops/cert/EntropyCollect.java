@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cert;
 
-import io.craton.hsm.crypto.random.ExaminedEntropy;
 import io.craton.hsm.crypto.random.RandomFailureException;
+import io.craton.hsm.crypto.random.TestableEntropy;
 import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -51,12 +51,12 @@ final class EntropyCollect extends CertCommand {
             throw new CertException("cannot collect samples: " + e.getMessage());
         }
         note((restarts ? (long) EntropyCommand.RESTARTS * EntropyCommand.SAMPLES_PER_RESTART : samples) + " samples of "
-                + ExaminedEntropy.SAMPLE_BITS + " bits are in " + output + ".");
+                + TestableEntropy.SAMPLE_BITS + " bits are in " + output + ".");
         return ExitCode.OK;
     }
 
     private void writeSamples(OutputStream out) throws IOException {
-        ExaminedEntropy source = new ExaminedEntropy();
+        TestableEntropy source = new TestableEntropy();
         for (long left = samples; left > 0; left -= PART_SAMPLES) {
             byte[] part = new byte[(int) Math.min(PART_SAMPLES, left)];
             source.read(part);
@@ -67,7 +67,7 @@ final class EntropyCollect extends CertCommand {
     private static void writeRestarts(OutputStream out) throws IOException {
         byte[] first = new byte[EntropyCommand.SAMPLES_PER_RESTART];
         for (int i = 0; i < EntropyCommand.RESTARTS; i++) {
-            new ExaminedEntropy().read(first);
+            new TestableEntropy().read(first);
             out.write(first);
         }
     }

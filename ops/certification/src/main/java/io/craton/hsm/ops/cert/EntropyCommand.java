@@ -3,8 +3,8 @@ package io.craton.hsm.ops.cert;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.crypto.random.ExaminedEntropy;
-import io.craton.hsm.crypto.random.ExaminedEntropy.HealthTests;
+import io.craton.hsm.crypto.random.TestableEntropy;
+import io.craton.hsm.crypto.random.TestableEntropy.HealthTests;
 import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
 
@@ -29,14 +29,14 @@ final class EntropyCommand extends CertCommand {
     }
 
     private static ArrayNode metadata() {
-        HealthTests tests = ExaminedEntropy.healthTests();
+        HealthTests tests = TestableEntropy.healthTests();
         ArrayNode all = new JsonMapper().createArrayNode();
         all.addObject().put("esvVersion", "1.0");
         ObjectNode source = all.addObject()
-                .put("primaryNoiseSource", ExaminedEntropy.NAME)
+                .put("primaryNoiseSource", TestableEntropy.NAME)
                 .put("iidClaim", false)
-                .put("bitsPerSample", ExaminedEntropy.SAMPLE_BITS)
-                .put("alphabetSize", 1 << ExaminedEntropy.SAMPLE_BITS)
+                .put("bitsPerSample", TestableEntropy.SAMPLE_BITS)
+                .put("alphabetSize", 1 << TestableEntropy.SAMPLE_BITS)
                 .put("hminEstimate", (double) tests.bitsPerSample())
                 .put("physical", false)
                 .put("itar", false)

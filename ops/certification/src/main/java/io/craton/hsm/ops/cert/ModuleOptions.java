@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cert;
 
 import io.craton.hsm.crypto.CryptoStartException;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.nio.file.Path;
@@ -16,9 +16,9 @@ final class ModuleOptions {
             description =
                     "One of ${COMPLETION-CANDIDATES}. The default, auto, selects the backend for each mechanism as a"
                             + " node does. bcfips runs in approved mode.")
-    private ExaminedModule.Subject backend = ExaminedModule.Subject.AUTO;
+    private TestableModule.Subject backend = TestableModule.Subject.AUTO;
 
-    ExaminedModule.Subject backend() {
+    TestableModule.Subject backend() {
         return backend;
     }
 

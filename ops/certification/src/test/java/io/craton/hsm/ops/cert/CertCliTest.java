@@ -30,7 +30,7 @@ class CertCliTest {
     }
 
     @Test
-    void endsWithTheCodeForWhatHappened() throws IOException {
+    void exitsWithTheMatchingCode() throws IOException {
         String responses = directory.resolve("responses.json").toString();
         String vectors = file("vectors.json", VECTORS.formatted("AFT"));
 
@@ -65,7 +65,7 @@ class CertCliTest {
     }
 
     @Test
-    void saysWhatWasSignedAndWhatWasChangedSince() throws IOException {
+    void reportsWhatWasSignedAndWhatWasChangedSince() throws IOException {
         String key = key("rw-------", 32);
         String program = file("program", "as it was built");
 
@@ -80,7 +80,7 @@ class CertCliTest {
     }
 
     @Test
-    void takesNoKeyThatOthersCanReadOrThatIsShort() throws IOException {
+    void acceptsNoKeyThatOthersCanReadOrThatIsShort() throws IOException {
         String program = file("program", "as it was built");
         for (String key : new String[] {key("rw-r-----", 32), key("rw-------", 31), "/there/is/none"}) {
             assertThat(CertCli.execute("sign", "--time", "0", "--key", key, program))
@@ -127,7 +127,7 @@ class CertCliTest {
     }
 
     @Test
-    void namesACertificateOnlyWhereThereIsOne() throws IOException {
+    void namesACertificateOnlyIfThereIsOne() throws IOException {
         Path states = directory.resolve("states.json");
 
         assertThat(CertCli.execute("fsm", "--certificate", "4943", "-o", states.toString()))

@@ -16,13 +16,13 @@ class AdminCliTest {
     }
 
     @Test
-    void makesOnlyTheCommandsThatAreNamed() {
+    void createsOnlyTheCommandsThatAreNamed() {
         assertThat(commands("-o", "json", "fips", "status")).containsExactlyInAnyOrder("fips", "status");
         assertThat(commands("object", "generate", "--label", "pin")).containsExactlyInAnyOrder("object", "pin");
     }
 
     @Test
-    void hasEveryCommandWhereNoneIsNamedOrAllAreAskedAbout() {
+    void buildsAllCommandsIfNoneIsNamedOrHelpIsRequested() {
         Set<String> all = commands();
 
         assertThat(all).contains("login", "status", "completion").hasSizeGreaterThan(10);
@@ -33,7 +33,7 @@ class AdminCliTest {
     }
 
     @Test
-    void aCommandMadeAloneTakesTheOptionsOfAll() {
+    void aCommandBuiltAloneAcceptsTheGlobalOptions() {
         CommandLine line = AdminCli.commandLine(List.of("cluster", "transfer"));
 
         CommandLine.ParseResult parsed =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterTextTest {
     @Test
-    void saysWhereToFindOutWhyANodeIsDown() throws JsonProcessingException {
+    void reportsWhereToFindOutWhyANodeIsDown() throws JsonProcessingException {
         assertThat(overview("{'name': 'n1', 'answers': true}, {'name': 'n2', 'answers': false}"))
                 .contains("No response from n2. Run \"craton-hsm status\" on the node's machine to find the cause.");
         assertThat(overview("{'name': 'n1', 'answers': true}")).doesNotContain("No response");

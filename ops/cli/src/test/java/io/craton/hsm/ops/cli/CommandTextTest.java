@@ -16,7 +16,7 @@ class CommandTextTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
-    void aBodyIsJsonWhateverThePinHolds() throws Exception {
+    void requiresJsonBodyRegardlessOfPinContent() throws Exception {
         String pin = "a\"b\\c\n\u0001é€😀";
         try (RequestBody body = new RequestBody().put("n", 3).put("flag", true).secret("pin", pin.toCharArray())) {
             JsonNode read = JSON.readTree(body.bytes());

@@ -80,7 +80,7 @@ class ConnectionSettingsTest {
     }
 
     @Test
-    void refusesUnknownKeysAndSaysWhere() throws Exception {
+    void refusesUnknownKeysAndReportsWhere() throws Exception {
         Path file = file("endpoint = https://a:1", "pin = 1234");
 
         CliException refused =
@@ -101,7 +101,7 @@ class ConnectionSettingsTest {
     }
 
     @Test
-    void saysWhatIsMissingAndWhereItCanBeGiven() {
+    void reportsWhatIsMissingAndWhereItCanBeGiven() {
         CliException refused = catchThrowableOfType(
                 CliException.class, () -> ConnectionSettings.resolve(Map.of(), Map.of(), directory.resolve("absent")));
 

@@ -30,8 +30,8 @@ public final class Backups {
      * @param file the path on the node's machine
      * @param groups the log position of each group
      */
-    public record Made(Path file, long bytes, Instant created, List<Position> groups) {
-        public Made {
+    public record Backup(Path file, long bytes, Instant created, List<Position> groups) {
+        public Backup {
             groups = List.copyOf(groups);
         }
     }
@@ -58,7 +58,7 @@ public final class Backups {
     }
 
     /** Backs up everything that this node's replicas have applied. Blocks until the backup is written. */
-    public Made make() throws BackupException {
+    public Backup make() throws BackupException {
         if (!lock.tryLock()) {
             throw new BackupException("another backup is in progress on this node");
         }
@@ -72,7 +72,7 @@ public final class Backups {
         }
     }
 
-    private Made make(Path scratch) throws IOException {
+    private Backup make(Path scratch) throws IOException {
         Files.createDirectories(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
@@ -91,7 +91,7 @@ public final class Backups {
                     BackupFile.digests(scratch));
             Path file = directory.resolve(cluster + "-" + TIME.format(created) + ".zip");
             BackupFile.write(file, manifest, scratch, key);
-            return new Made(file, Files.size(file), created, groups);
+            return new Backup(file, Files.size(file), created, groups);
         } finally {
             Directories.delete(scratch);
         }

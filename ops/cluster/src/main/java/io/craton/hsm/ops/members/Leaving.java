@@ -13,12 +13,12 @@ import java.util.TreeMap;
  *     tolerated afterwards
  */
 public record Leaving(SortedMap<String, Boolean> nodes) {
-    public static final Leaving NOBODY = new Leaving(new TreeMap<>());
+    public static final Leaving NONE = new Leaving(new TreeMap<>());
 
     public static final AgreedKind<Leaving, LeavingEvent> KIND = new AgreedKind<>(
             3,
             "leaving",
-            NOBODY,
+            NONE,
             Leaving::after,
             new PersistedType<>("leaving.state", Leaving.class, LeavingCodec::encode, LeavingCodec::decode),
             new PersistedType<>(

@@ -29,12 +29,12 @@ class AdminSectionTest {
     }
 
     @Test
-    void isOffUnlessTheFileSpeaksOfIt() throws ConfigurationException {
+    void isOffUnlessConfigured() throws ConfigurationException {
         assertThat(new NodeFiles(directory).load().admin()).isEmpty();
     }
 
     @Test
-    void showsTheNodesOwnCertificateOnLoopbackUnlessToldOtherwise() throws ConfigurationException {
+    void usesTheNodeCertificateAndLoopbackByDefault() throws ConfigurationException {
         NodeConfiguration.Admin admin = files.load().admin().orElseThrow();
 
         assertThat(admin.host()).isEqualTo("127.0.0.1");
@@ -110,7 +110,7 @@ class AdminSectionTest {
     }
 
     @Test
-    void refusesKeysItDoesNotKnow() {
+    void refusesKeysThatAreUnknown() {
         assertThat(problems(files.with("admin.prot", "1").with("admin.operators.crls", "[]")))
                 .anySatisfy(line -> assertThat(line).contains("admin.prot: unknown key"))
                 .anySatisfy(line -> assertThat(line).contains("admin.operators.crls: unknown key"));

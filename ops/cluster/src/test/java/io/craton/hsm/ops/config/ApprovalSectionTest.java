@@ -32,13 +32,13 @@ class ApprovalSectionTest {
     }
 
     @Test
-    void nothingNeedsApprovalUnlessTheFileSaysSo() throws ConfigurationException {
+    void nothingNeedsApprovalByDefault() throws ConfigurationException {
         assertThat(files.load().approvals()).isEmpty();
         assertThat(files.with(REMOVAL, "2").load().approvals()).isEqualTo(Map.of(AdminOperation.NODE_REMOVE, 2));
     }
 
     @Test
-    void namesTheChangesThereAreWhereOneIsUnknown() {
+    void namesTheChangesThereAreIfOneIsUnknown() {
         assertThat(problems(files.with("approvals.removeNode", "2")))
                 .singleElement()
                 .asString()
@@ -72,7 +72,7 @@ class ApprovalSectionTest {
     }
 
     @Test
-    void refusesWhatNobodyCouldApprove() {
+    void refusesRulesThatNoOperatorCouldSatisfy() {
         files.with(REMOVAL, "1");
         for (String roles : List.of("cluster-admin", "approver", "approver, viewer")) {
             assertThat(problems(files.with("admin.operators.roles", "[{group = \"ou=ops\", roles = [" + roles + "]}]")))

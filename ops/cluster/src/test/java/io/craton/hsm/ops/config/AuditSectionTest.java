@@ -28,7 +28,7 @@ class AuditSectionTest {
     }
 
     @Test
-    void nobodyGetsItAndNothingIsDeletedUnlessTheFileSaysSo() throws Exception {
+    void forwardsAndDeletesNothingByDefault() throws Exception {
         assertThat(files.load().audit())
                 .isEqualTo(new Audit(
                         KeyUses.BATCHED,
@@ -42,7 +42,7 @@ class AuditSectionTest {
 
     @ParameterizedTest
     @CsvSource({"durability, batched, BATCHED", "durability, before-reply, BEFORE_REPLY", "key-uses, false, LEFT_OUT"})
-    void readsWhatBecomesOfTheRecordsOfKeyUses(String key, String value, KeyUses expected) throws Exception {
+    void readsTheSettingsForKeyUseRecords(String key, String value, KeyUses expected) throws Exception {
         assertThat(files.with("audit." + key, value).load().audit().keyUses()).isEqualTo(expected);
     }
 
@@ -65,7 +65,7 @@ class AuditSectionTest {
     }
 
     @Test
-    void refusesAnAddressThatSomebodyCanListenOn() {
+    void refusesAnAddressOpenToEavesdropping() {
         files.with("audit.witness.url", "\"http://witness.example/\"");
         assertThatThrownBy(files::load).hasMessageContaining("audit.witness.url: expected an https URL");
     }

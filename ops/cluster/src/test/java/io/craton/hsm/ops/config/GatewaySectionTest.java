@@ -30,7 +30,7 @@ class GatewaySectionTest {
     }
 
     @Test
-    void listensOnTheNodesMachineAloneUnlessToldOtherwise() throws ConfigurationException {
+    void listensOnLoopbackByDefault() throws ConfigurationException {
         Gateway gateway = new NodeFiles(directory).load().gateway();
 
         assertThat(gateway.network()).isEmpty();
@@ -38,7 +38,7 @@ class GatewaySectionTest {
     }
 
     @Test
-    void showsTheNodesOwnCertificateAndLetsNobodyInByItself() throws ConfigurationException {
+    void usesTheNodeCertificateAndGrantsNoAccessByDefault() throws ConfigurationException {
         Gateway gateway = files.load().gateway();
 
         assertThat(gateway.network())
@@ -55,7 +55,7 @@ class GatewaySectionTest {
     }
 
     @Test
-    void tellsApplicationsWhereTheyReachIt() throws ConfigurationException {
+    void advertisesItsAddressToApplications() throws ConfigurationException {
         assertThat(advertised(files.with("gateway.tls.host", "0.0.0.0")))
                 .as("the node's own host where it listens on every address")
                 .isEqualTo("tls://127.0.0.1:7106");

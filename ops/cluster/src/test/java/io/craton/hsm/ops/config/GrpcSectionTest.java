@@ -22,14 +22,14 @@ class GrpcSectionTest {
     }
 
     @Test
-    void isOffUnlessTheFileSpeaksOfItAndThenOnLoopback() throws ConfigurationException {
+    void isOffUnlessConfiguredAndDefaultsToLoopback() throws ConfigurationException {
         assertThat(files().load().grpc()).isEmpty();
         assertThat(files().with("grpc.port", "7106").load().grpc())
                 .contains(new NodeConfiguration.Grpc("127.0.0.1", 7106));
     }
 
     @Test
-    void isNothingWithoutOperators() {
+    void requiresOperators() {
         ConfigurationException refused = catchThrowableOfType(
                 ConfigurationException.class,
                 () -> new NodeFiles(directory).with("grpc.port", "7106").load());

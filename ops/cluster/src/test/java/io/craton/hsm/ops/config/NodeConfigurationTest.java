@@ -106,7 +106,7 @@ class NodeConfigurationTest {
         "loging, 'cluster'",
         "limits.x, 'start-seconds'"
     })
-    void refusesAnUnknownKeyAndSaysWhichAreKnown(String key, String known) {
+    void refusesAnUnknownKeyAndReportsWhichAreKnown(String key, String known) {
         problems(files.with(key, "1"))
                 .singleElement()
                 .asString()
@@ -166,13 +166,13 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void takesAKeyPolicyThatIsAsTheStandard() throws Exception {
+    void acceptsTheCompatibleKeyPolicy() throws Exception {
         assertThat(files.with("pkcs11.policy", "compatible").load().pkcs11().keyPolicy())
                 .isEqualTo(KeyPolicy.COMPATIBLE);
     }
 
     @Test
-    void takesAlgorithmsOutWhereTheFileSaysSo() throws Exception {
+    void disablesAlgorithmsAsConfigured() throws Exception {
         assertThat(files.load().crypto().mechanisms()).isEqualTo(MechanismPolicy.STANDARD);
         assertThat(files.with("algorithms.enable-pqc", "false")
                         .with("algorithms.allow-sha1-signing", "false")
@@ -195,7 +195,7 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void refusesApprovedModeWithFilesThatNobodyKnows() {
+    void refusesApprovedModeWithUnverifiedFiles() {
         problems(files.with("crypto.profile", "fips").with("crypto.require-integrity", "false"))
                 .singleElement()
                 .asString()
@@ -203,7 +203,7 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void takesASigningKeyThatNobodyElseCanRead() throws Exception {
+    void acceptsASigningKeyThatNobodyElseCanRead() throws Exception {
         files.write("release.key", "01234567890123456789012345678901").with("crypto.signing-key", "release.key");
         assertThat(files.load().crypto().signingKey())
                 .hasValueSatisfying(file -> assertThat(file).hasFileName("release.key"));
@@ -212,7 +212,7 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void startsWithoutLockedMemoryWhereTheFileSaysSoAndNeverInApprovedMode() throws Exception {
+    void startsWithoutLockedMemoryIfConfiguredAndNeverInApprovedMode() throws Exception {
         assertThat(files.with("crypto.allow-unlocked-memory", "true")
                         .load()
                         .crypto()
@@ -225,7 +225,7 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void takesWhatANodeWithoutAMajorityMayDo() throws Exception {
+    void readsTheMinorityPolicy() throws Exception {
         assertThat(files.with("gateway.minority", "verify-only")
                         .load()
                         .gateway()
@@ -242,7 +242,7 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void takesAnEvenNumberOfNodesAsANodeThatIsAddedHasIt() throws Exception {
+    void acceptsAnEvenNumberOfNodesForAJoiningNode() throws Exception {
         problems(files.with("cluster.nodes", "[" + NodeFiles.member("n1", 1) + NodeFiles.member("n2", 3) + "]"))
                 .anySatisfy(problem -> assertThat(problem).contains("expected"));
         assertThat(files.with("cluster.nodes", "[" + NodeFiles.member("n1", 1) + "," + NodeFiles.member("n2", 3) + "]")

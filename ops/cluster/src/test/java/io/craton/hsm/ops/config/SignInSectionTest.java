@@ -48,7 +48,7 @@ class SignInSectionTest {
     }
 
     @Test
-    void asksEverybodyWhoChangesThingsForACodeUnlessToldOtherwise() throws ConfigurationException {
+    void requiresACodeForAllWritingRolesByDefault() throws ConfigurationException {
         NodeConfiguration.SignIn signIn = files.load().signIn();
         assertThat(signIn.terms()).isEqualTo(SessionTerms.DEFAULT);
         assertThat(signIn.secondFactor()).isEqualTo(SecondFactorPolicy.DEFAULT);
@@ -76,7 +76,7 @@ class SignInSectionTest {
     }
 
     @Test
-    void refusesWhatIsNoName() {
+    void refusesInvalidName() {
         files.with("sign-in.directories", "[" + DIRECTORY.replace("ou=people,dc=example,dc=org", "people") + "]");
         assertThat(problems()).singleElement().asString().contains("people.base: not a DN");
     }
@@ -89,7 +89,7 @@ class SignInSectionTest {
     }
 
     @Test
-    void certificatesNeedNoCodeUnlessToldSo() throws ConfigurationException {
+    void certificatesNeedNoCodeByDefault() throws ConfigurationException {
         assertThat(files.load().signIn().certificatesNeedCode()).isFalse();
         assertThat(files.with("sign-in.certificate.second-factor", "required")
                         .load()
@@ -116,7 +116,7 @@ class SignInSectionTest {
     }
 
     @Test
-    void saysWhatIsWrongWithAnOpenIdProvider() {
+    void reportsWhatIsWrongWithAnOpenIdProvider() {
         assertOpenIdProblem("https://id.example.org", "http://id.example.org", "issuer: expected an https URL");
         assertOpenIdProblem("https://id.example.org", "https://id.example.org/?a=b", "without a query");
         assertOpenIdProblem("idp/return", "other/return", "redirect: expected the path /sign-in/oidc/idp/return");

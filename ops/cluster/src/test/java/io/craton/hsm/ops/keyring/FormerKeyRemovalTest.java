@@ -37,7 +37,7 @@ class FormerKeyRemovalTest {
     }
 
     @Test
-    void isNothingOnceEveryGroupOfEveryNodeHasNothingLeft() {
+    void isEmptyWhenNoGroupOnAnyNodeHasDataLeft() {
         NodeAnswer first = node("n1", Optional.of(NOTHING), Optional.of(NOTHING));
         NodeAnswer second = node("n2", Optional.of(NOTHING), Optional.of(NOTHING));
         assertThat(FormerKeyRemoval.remaining(MEMBERS, List.of(first, second))).isEmpty();
@@ -55,7 +55,7 @@ class FormerKeyRemovalTest {
     }
 
     @Test
-    void mayBeOnANodeThatIsAwayOrHasNotLooked() {
+    void mayRemainOnAnUnreachableOrUnscannedNode() {
         NodeAnswer first = node("n1", Optional.of(NOTHING), Optional.empty());
         assertThat(FormerKeyRemoval.remaining(MEMBERS, List.of(first)))
                 .containsExactly("n1 has not scanned all groups yet", "n2 does not answer");

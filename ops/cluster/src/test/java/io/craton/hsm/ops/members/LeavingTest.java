@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class LeavingTest {
     private static final Leaving TWO =
-            Leaving.NOBODY.after(new LeavingEvent.Leaves("n2", true)).after(new LeavingEvent.Leaves("n1", false));
+            Leaving.NONE.after(new LeavingEvent.Leaves("n2", true)).after(new LeavingEvent.Leaves("n1", false));
 
     @Test
-    void aNodeLeavesUntilItIsGone() {
+    void aNodeIsMarkedAsLeavingUntilItIsRemoved() {
         assertThat(TWO.nodes()).isEqualTo(new TreeMap<>(Map.of("n1", false, "n2", true)));
         assertThat(TWO.after(new LeavingEvent.Gone("n2")).nodes()).containsOnlyKeys("n1");
         assertThat(TWO.after(new LeavingEvent.Gone("n9"))).isEqualTo(TWO);
@@ -29,7 +29,7 @@ class LeavingTest {
     @Test
     void isReadAsItWasWritten() {
         assertThat(LeavingCodec.decode(LeavingCodec.encode(TWO))).isEqualTo(TWO);
-        assertThat(LeavingCodec.decode(LeavingCodec.encode(Leaving.NOBODY))).isEqualTo(Leaving.NOBODY);
+        assertThat(LeavingCodec.decode(LeavingCodec.encode(Leaving.NONE))).isEqualTo(Leaving.NONE);
         for (LeavingEvent event : new LeavingEvent[] {
             new LeavingEvent.Leaves("n1", true), new LeavingEvent.Leaves("n1", false), new LeavingEvent.Gone("n1")
         }) {

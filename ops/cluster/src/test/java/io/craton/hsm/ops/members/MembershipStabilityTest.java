@@ -13,7 +13,7 @@ class MembershipStabilityTest {
     private final MembershipStability members = new MembershipStability();
 
     @Test
-    void whoMayHoldALeaseIsNotKnownUntilTheMembersHaveBeenTheSameForLonger() {
+    void leaseHoldersAreUnknownUntilMembershipIsStable() {
         members.update(GROUP, Set.of("n1", "n2"), 0);
         members.update(GROUP, Set.of("n1", "n2"), STEADY / 2);
         assertThat(members.areCoveredBy(GROUP, Set.of("n1", "n2"), STEADY - 1)).isFalse();

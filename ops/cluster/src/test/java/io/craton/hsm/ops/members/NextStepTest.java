@@ -27,13 +27,13 @@ class NextStepTest {
     private Predicate<String> removable = _ -> true;
 
     @Test
-    void doesNothingWhereTheMembersAreAsTheyShouldBe() {
+    void doesNothingIfTheMembersAreAsTheyShouldBe() {
         voters("n1", "n2", "n3");
         assertThat(next()).isEqualTo(new NextStep.Answer.Nothing());
     }
 
     @Test
-    void addsWhomTheMetaGroupHasAndThisOneLacksWithoutAVote() {
+    void addsMissingMetaMembersAsLearners() {
         voters("n1", "n2", "n3");
         wanted = Set.of("n1", "n2", "n3", "n4");
         assertThat(next()).isEqualTo(change(new MembershipChange.AddLearner(peer("n4"))));
@@ -67,7 +67,7 @@ class NextStepTest {
     }
 
     @Test
-    void removesWhoLeavesOnceItHasLetGo() {
+    void removesALeavingNodeOnceItHasHandedOver() {
         voters("n1", "n2", "n3", "n4");
         wanted = Set.of("n1", "n2", "n3", "n4");
         leaving.put("n1", false);
@@ -78,7 +78,7 @@ class NextStepTest {
     }
 
     @Test
-    void neitherAddsNorPromotesWhoLeaves() {
+    void neitherAddsNorPromotesALeavingNode() {
         voters("n1", "n2", "n3");
         learner("n4");
         wanted = Set.of("n1", "n2", "n3", "n4");
@@ -96,7 +96,7 @@ class NextStepTest {
     }
 
     @Test
-    void holdsARemovalThatLeavesNobodyToSpareUnlessItIsForced() {
+    void blocksARemovalThatLeavesNoFaultToleranceUnlessForced() {
         voters("n1", "n2", "n3");
         leaving.put("n3", false);
         assertThat(next()).isEqualTo(new NextStep.Answer.Blocked("removing n3 leaves 2 voters; both must be up"));
@@ -105,7 +105,7 @@ class NextStepTest {
     }
 
     @Test
-    void neverRemovesWhatTheRestCannotDoWithout() {
+    void neverRemovesANodeNeededForTheMajority() {
         voters("n1", "n3");
         member("n2", Role.VOTER, 60_000);
         leaving.put("n3", true);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterUpgradeTest {
     @Test
-    void countsEveryMemberThatTheLeaderTellsAlsoOneThatThisNodeHasNotHeardOf() {
+    void countsEveryMemberReportedByTheLeaderEvenIfUnknownHere() {
         assertThat(ClusterUpgrade.members(List.of(node("n1", "n1", "n2", "n4"), node("n2"), node("n3"))))
                 .contains(List.of(
                         new ClusterLevel.Member("n1", OptionalInt.of(2)),
@@ -27,7 +27,7 @@ class ClusterUpgradeTest {
     }
 
     @Test
-    void knowsNoMembersWhileNoLeaderTellsThem() {
+    void knowsNoMembersWhileNoLeaderReportsThem() {
         assertThat(ClusterUpgrade.members(List.of(node("n1"), new NodeAnswer.Silent("n2", Optional.empty()))))
                 .isEmpty();
     }

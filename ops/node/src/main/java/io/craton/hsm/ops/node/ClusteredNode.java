@@ -292,7 +292,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             }
 
             @Override
-            public Backups.Made makeBackup() throws BackupException {
+            public Backups.Backup makeBackup() throws BackupException {
                 return backups.make();
             }
 
@@ -314,7 +314,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public AuditLogService audit() {
                 return new AuditLogService(
-                        audit.files(), audit.exports(), ClusteredNode.this::auditTree, audit::troubles);
+                        audit.files(), audit.exports(), ClusteredNode.this::auditTree, audit::problems);
             }
 
             @Override

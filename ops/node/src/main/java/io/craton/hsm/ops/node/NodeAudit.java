@@ -13,13 +13,13 @@ import io.craton.hsm.crypto.selftest.BackendStatus;
 import io.craton.hsm.ops.audit.AuditFiles;
 import io.craton.hsm.ops.audit.AuditLog;
 import io.craton.hsm.ops.audit.AuditLogException;
+import io.craton.hsm.ops.audit.AuditProblem;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.audit.AuditedHsm;
 import io.craton.hsm.ops.audit.Exports;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.audit.Recorder;
 import io.craton.hsm.ops.audit.Retention;
-import io.craton.hsm.ops.audit.Trouble;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
@@ -197,15 +197,15 @@ final class NodeAudit implements AutoCloseable {
     }
 
     /** The audit log problems of all nodes, as far as this node knows. */
-    List<Trouble> troubles() {
+    List<AuditProblem> problems() {
         return Stream.concat(
                         log.isWritable()
                                 ? Stream.empty()
-                                : Stream.of(new Trouble(
+                                : Stream.of(new AuditProblem(
                                         log.head().node(),
                                         "The audit log cannot be written, so the node rejects all audited operations."
                                                 + " Check its disk.")),
-                        tree.troubles().stream())
+                        tree.problems().stream())
                 .toList();
     }
 

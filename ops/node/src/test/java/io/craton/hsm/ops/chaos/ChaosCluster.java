@@ -49,7 +49,7 @@ final class ChaosCluster implements AutoCloseable {
     private final Namespaces network;
     private final ChaosClients clients;
     private volatile List<Integer> members;
-    private final Map<Integer, FaultWords> words = new HashMap<>();
+    private final Map<Integer, FaultDescriptions> words = new HashMap<>();
     private final Map<Integer, Process> processes = new HashMap<>();
 
     /** Whether some node's data was deleted, and its audit log with it. */
@@ -124,8 +124,8 @@ final class ChaosCluster implements AutoCloseable {
         return network;
     }
 
-    FaultWords words(int node) {
-        return words.computeIfAbsent(node, _ -> new FaultWords(directory.resolve("words" + node)));
+    FaultDescriptions words(int node) {
+        return words.computeIfAbsent(node, _ -> new FaultDescriptions(directory.resolve("words" + node)));
     }
 
     private Path home(int node) {

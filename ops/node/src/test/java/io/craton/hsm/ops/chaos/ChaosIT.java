@@ -49,7 +49,7 @@ class ChaosIT {
             System.getProperty("craton.chaos.broken", Boolean.getBoolean("craton.long") ? "all" : "");
 
     @Test
-    void whatClientsSeeAgreesWithOneOrderWhateverBefallsTheCluster() {
+    void historiesAreLinearizableUnderFaults() {
         assumeTrue(System.getProperty("craton.chaos.broken") == null, "only mistakes are to be noticed");
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
         ChaosCluster cluster = ChaosCluster.start(NODES);
@@ -70,7 +70,7 @@ class ChaosIT {
 
     /** A fault run is only meaningful if it detects known bugs. */
     @Test
-    void aMistakeInTheProgramIsNoticed() {
+    void detectsInjectedBugs() {
         assumeTrue(!BROKEN.isEmpty(), "takes minutes: bin/chaos --broken all, or bin/test --long");
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
         List<Mistake> mistakes = BROKEN.equals("all") ? List.of(Mistake.values()) : named(BROKEN, Mistake.class);

@@ -15,7 +15,7 @@ class LinearizabilityTest {
     private final List<Observation> seen = new ArrayList<>();
 
     @Test
-    void holdsForCallsOneAfterTheOther() {
+    void acceptsCallsOneAfterTheOther() {
         ok(1, 2, Act.FIND, 0);
         ok(3, 4, Act.CREATE, 7);
         ok(5, 6, Act.GET, 7);
@@ -29,7 +29,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void doesNotHoldForAStaleRead() {
+    void rejectsAStaleRead() {
         ok(1, 2, Act.CREATE, 7);
         ok(3, 4, Act.SET, 8);
         ok(5, 6, Act.GET, 7);
@@ -37,7 +37,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void doesNotHoldForAReadThatGoesBack() {
+    void rejectsAReadThatGoesBack() {
         ok(1, 2, Act.CREATE, 7);
         ok(3, 20, Act.SET, 8);
         ok(5, 6, Act.GET, 8);
@@ -46,7 +46,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void doesNotHoldForASignatureAfterTheDestructionWasAnswered() {
+    void rejectsASignatureAfterTheDestructionWasAnswered() {
         ok(1, 2, Act.CREATE, 7);
         ok(3, 4, Act.DESTROY, 0);
         ok(5, 6, Act.SIGN, 0);
@@ -54,7 +54,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void holdsForASignatureWhileTheKeyIsDestroyed() {
+    void acceptsASignatureWhileTheKeyIsDestroyed() {
         ok(1, 2, Act.CREATE, 7);
         ok(3, 10, Act.DESTROY, 0);
         ok(4, 6, Act.SIGN, 0);
@@ -63,7 +63,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void doesNotHoldForALostOrADoubledKey() {
+    void rejectsALostOrADoubledKey() {
         ok(1, 2, Act.CREATE, 7);
         ok(3, 4, Act.FIND, 0);
         assertThat(holds()).isFalse();
@@ -74,7 +74,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void letsWhatIsUnknownHappenLateOrNever() {
+    void allowsUnknownOutcomesToHappenLateOrNever() {
         unknown(1, 2, Act.CREATE, 7);
         ok(3, 4, Act.FIND, 0);
         ok(5, 6, Act.FIND, 1);
@@ -97,7 +97,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void holdsForACounterThatGoesOnWhateverWasAnswered() {
+    void acceptsACounterThatContinuesWhateverWasAnswered() {
         ok(1, 5, Act.NUMBER, 2);
         ok(2, 4, Act.NUMBER, 1);
         unknown(6, 7, Act.NUMBER, 0);
@@ -107,7 +107,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void doesNotHoldForANumberGivenTwiceLeftOutOrOutOfOrder() {
+    void rejectsANumberGivenTwiceLeftOutOrOutOfOrder() {
         ok(1, 2, Act.NUMBER, 1);
         ok(3, 4, Act.NUMBER, 1);
         assertThat(holds()).as("twice").isFalse();
@@ -123,7 +123,7 @@ class LinearizabilityTest {
 
     /** The calls are equivalent for the counter, so it does not matter which of them took effect. */
     @Test
-    void decidesSoonWhereManyCallsHadNoAnswer() {
+    void decidesSoonIfManyCallsHadNoAnswer() {
         for (int i = 0; i < 200; i++) {
             unknown(i, i + 1, Act.NUMBER, 0);
         }
@@ -136,7 +136,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void holdsForALoginAndTheTriesBeforeIt() {
+    void acceptsALoginAndTheTriesBeforeIt() {
         tryPin(TokenLimits.MAX_PIN_TRIES_OF_OWNER - 1);
         ok(20, 21, Act.STANDING, 2);
         ok(22, 23, Act.STATE, 0);
@@ -149,7 +149,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void doesNotHoldForALoginThatIsLostOrOutlivesItsEnd() {
+    void rejectsALoginThatIsLostOrOutlivesItsEnd() {
         ok(1, 2, Act.LOGIN, 0);
         ok(3, 4, Act.STATE, 0);
         assertThat(holds()).as("lost").isFalse();
@@ -165,7 +165,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void doesNotHoldForPinTriesThatRunBackOrGoOnBeyondTheLimit() {
+    void rejectsPinTriesThatRunBackOrContinueBeyondTheLimit() {
         ok(1, 2, Act.TRY, 0);
         ok(3, 4, Act.STANDING, 0);
         assertThat(holds()).as("run back").isFalse();
@@ -190,7 +190,7 @@ class LinearizabilityTest {
      * not.
      */
     @Test
-    void tellsRightHistoriesFromWrongOnes() {
+    void distinguishesRightHistoriesFromWrongOnes() {
         for (int seed = 0; seed < 200; seed++) {
             List<Observation> right = carriedOut(new Random(seed));
             assertThat(Linearizability.holds(right)).as("seed %d", seed).isTrue();

@@ -85,7 +85,7 @@ class AdminApiIT {
 
     @Test
     @Order(2)
-    void letsNobodyInWithoutACertificateExceptToHealthMetricsAndTheDocument() {
+    void requiresACertificateExceptForHealthMetricsAndOpenApi() {
         try (ApiClient anonymous = ApiClient.anonymous(cluster.home(), "n2")) {
             Reply refused = anonymous.get("/api/v1/cluster");
             assertThat(refused.status()).isEqualTo(401);
@@ -148,7 +148,7 @@ class AdminApiIT {
 
     @Test
     @Order(3)
-    void initialisesATokenMakesKeysAndPagesThroughThem() {
+    void initialisesATokenCreatesKeysAndPagesThroughThem() {
         assertDone(api.post(slot + "/token", "{\"label\":\"api\",\"soPin\":\"" + SO_PIN + "\"}"));
         assertDone(api.put(slot + "/user-pin", "{\"soPin\":\"" + SO_PIN + "\",\"newPin\":\"" + USER_PIN + "\"}"));
         assertThat(api.get(slot).at("/token/label").asText()).isEqualTo("api");
@@ -214,7 +214,7 @@ class AdminApiIT {
 
     @Test
     @Order(5)
-    void carriesOutARepeatedRequestOnce() {
+    void executesARepeatedRequestOnce() {
         String session = open("{\"pin\":\"" + USER_PIN + "\"}");
         String body = "{\"type\":\"aes\",\"label\":\"once\"}";
         Reply first = api.post(session + "/keys", body, "Idempotency-Key", "it-1");

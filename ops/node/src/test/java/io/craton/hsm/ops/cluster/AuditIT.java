@@ -17,7 +17,7 @@ class AuditIT {
     private final TestCluster cluster = TestCluster.shared();
 
     @Test
-    void signaturesAreOnRecordSoonAfterTheyWereMade() throws Exception {
+    void signaturesAreAuditedSoonAfterTheyWereMade() throws Exception {
         AuditLogs logs = new AuditLogs(cluster);
         List<Operation> signatures =
                 cluster.loop(cluster.preferring("n2"), "sign", "on-record", 2).operations();

@@ -71,7 +71,7 @@ class BadInputIT {
     }
 
     @AfterEach
-    void leavesNothingBehindAndDisturbsNobody() {
+    void leavesNoStateAndDoesNotAffectOthers() {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
             footprint.assertNoMoreThanBefore();
             assertThat(bystander.signatures()).isGreaterThan(signedBefore);
@@ -136,7 +136,7 @@ class BadInputIT {
     }
 
     @Test
-    void closesConnectionsThatStallHalfWayThroughAFrame() throws IOException {
+    void closesConnectionsThatStallMidFrame() throws IOException {
         byte[] ping = GatewayConnection.frame(new Request.Ping(), 1);
         try (GatewayConnection inPrefix = stranger();
                 GatewayConnection inBody = stranger();
@@ -153,7 +153,7 @@ class BadInputIT {
 
     /** A logged-in application sends random bodies of every type, and valid requests with corrupted bytes. */
     @Test
-    void answersOrClosesWhateverComes() throws IOException {
+    void answersOrClosesForAnyInput() throws IOException {
         try (Fuzzer fuzzer = new Fuzzer(socket, bystander.logIn())) {
             for (int i = 0; i < RANDOM_FRAMES; i++) {
                 fuzzer.sendSomething();

@@ -166,7 +166,7 @@ class CommandLineIT {
     }
 
     @Test
-    void aCertificateOfANodeIsNoOperators() {
+    void rejectsNodeCertificateAsOperatorCertificate() {
         String node = cluster.home() + "/n1/node";
 
         ends(3, "status --certificate " + node + ".pem --private-key " + node + ".key");

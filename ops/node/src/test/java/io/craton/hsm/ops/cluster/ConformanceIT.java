@@ -19,7 +19,7 @@ class ConformanceIT {
     private static final Path SCHEMA = Repository.resolve("pkcs11-gateway/src/main/schema");
 
     @Test
-    void everyFunctionAnswersAsTheStandardSays() {
+    void everyFunctionAnswersAsTheStandardSpecifies() {
         TestCluster cluster = TestCluster.shared();
         Path program = cluster.compile("conformance");
 

@@ -54,7 +54,7 @@ class ConsoleIT {
     }
 
     @Test
-    void servesNoPageToAStranger() {
+    void servesNoPageWithoutSignIn() {
         try (BrowserContext stranger = browser.stranger()) {
             Page page = stranger.newPage();
             for (String path : PAGES) {
@@ -91,7 +91,7 @@ class ConsoleIT {
     }
 
     @Test
-    void everyPageIsUsedByTheKeyboardAloneAndLeavesNobodyCaught() {
+    void everyPageWorksByKeyboardWithoutFocusTraps() {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
             for (String path : PAGES) {
@@ -133,7 +133,7 @@ class ConsoleIT {
     }
 
     @Test
-    void endsASessionForGood() {
+    void endsASessionPermanently() {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
             page.click("text=Sign out");
@@ -144,7 +144,7 @@ class ConsoleIT {
     }
 
     @Test
-    void makesAKeyThatIsFoundAgainAndDestroysIt() throws IOException {
+    void createsAKeyThatIsFoundAgainAndDestroysIt() throws IOException {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
             page.navigate(url() + "/objects");

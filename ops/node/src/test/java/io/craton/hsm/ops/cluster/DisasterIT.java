@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("own-cluster")
 class DisasterIT {
     @Test
-    void oneNodeThatIsLeftGoesOnAndABackupBecomesACluster() throws Exception {
+    void recoversFromOneNodeAndRestoresFromABackup() throws Exception {
         try (TestCluster cluster = TestCluster.up(3);
                 ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
             generate(cluster, "n1", "before");

@@ -33,7 +33,7 @@ class FailOverIT {
     private record Gaps(String killed, long generatorMillis, long signerThereMillis, long signerElsewhereMillis) {}
 
     @Test
-    void applicationsGoOnWhenTheLeaderIsKilled() {
+    void applicationsContinueWhenTheLeaderIsKilled() {
         List<Gaps> gaps = new ArrayList<>();
         for (int kill = 0; kill < KILLS; kill++) {
             gaps.add(killWhileWorking(cluster.leader(), "leader" + kill));
@@ -42,7 +42,7 @@ class FailOverIT {
     }
 
     @Test
-    void applicationsGoOnWhenTheFollowerTheyAreConnectedToIsKilled() {
+    void applicationsContinueWhenTheFollowerTheyAreConnectedToIsKilled() {
         List<Gaps> gaps = new ArrayList<>();
         for (int kill = 0; kill < Math.max(1, KILLS / 2); kill++) {
             gaps.add(killWhileWorking(cluster.aFollower(), "follower" + kill));

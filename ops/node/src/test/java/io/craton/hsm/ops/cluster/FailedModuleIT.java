@@ -36,7 +36,7 @@ class FailedModuleIT {
     }
 
     @Test
-    void theNodeStepsAsideAndItsApplicationsGoOnElsewhere() throws IOException {
+    void theNodeStepsAsideAndItsApplicationsContinueElsewhere() throws IOException {
         Path stuck = directory.resolve("stuck");
         cluster.craton("down", FAILING);
         cluster.start(

@@ -42,7 +42,7 @@ class FaultPhasesTest {
     }
 
     @Test
-    void allowsFailuresOfRequestsThatWereUnderWayWithoutAMajority() {
+    void allowsFailuresOfRequestsThatWereInProgressWithoutAMajority() {
         assertThat(problems(failure(199, 201), failure(250, 251), failure(299, 305), failure(190, 229)))
                 .isEmpty();
     }

@@ -29,7 +29,7 @@ class FiguresIT {
     }
 
     @Test
-    void everyWayToLookShowsTheSameFigures() throws Exception {
+    void allInterfacesShowTheSameMetrics() throws Exception {
         try (Figures figures = new Figures(
                 cluster,
                 Map.of(

@@ -92,7 +92,7 @@ class GuidesIT {
     }
 
     @Test
-    void opensslMakesRequestsAndSignatures() throws IOException {
+    void opensslCreatesRequestsAndSignatures() throws IOException {
         Guide guide = guide("openssl.md");
         guide.follow(SET_UP);
         guide.follow("Use a key");
@@ -131,7 +131,7 @@ class GuidesIT {
     }
 
     @Test
-    void nssMakesAndImportsKeys() throws IOException {
+    void nssGeneratesAndImportsKeys() throws IOException {
         needs("certutil", "modutil", "pk12util");
         Guide guide = guide("nss.md");
         guide.follow(SET_UP);
@@ -248,7 +248,7 @@ class GuidesIT {
 
     @Test
     @Tag("long")
-    void opendnssecMakesKeysAndSigns() throws IOException {
+    void opendnssecCreatesKeysAndSigns() throws IOException {
         needs("ods-hsmutil");
         needsRoot();
         Path installed = host.copy("/etc/opendnssec");

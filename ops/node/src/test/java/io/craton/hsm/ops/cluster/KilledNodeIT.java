@@ -171,7 +171,7 @@ class KilledNodeIT {
 
     @Test
     @Order(WHILE_IT_IS_DOWN)
-    void listenersAreToldOfTheLossAndOfTheNewLeader() {
+    void listenersAreNotifiedOfTheLossAndOfTheNewLeader() {
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(TOLD)
                         .anySatisfy(it -> {
@@ -224,7 +224,7 @@ class KilledNodeIT {
 
     @Test
     @Order(WHILE_IT_IS_DOWN)
-    void anApplicationThatStartsNowMakesAKey() throws IOException {
+    void anApplicationThatStartsNowCreatesAKey() throws IOException {
         ClientCommand.pkcs11Tool(cluster, "--keypairgen", "--key-type", "EC:prime256v1", "--label", "meanwhile")
                 .run();
     }
@@ -251,7 +251,7 @@ class KilledNodeIT {
 
     @Test
     @Order(AFTERWARDS)
-    void anApplicationWentOnAtNodesThatItsConfigurationDoesNotName() {
+    void anApplicationContinuedOnNodesMissingFromItsConfiguration() {
         assertThat(narrow.signatures())
                 .hasSizeGreaterThan(narrow.before() + 3)
                 .allMatch(Operation::succeeded, "succeeded");

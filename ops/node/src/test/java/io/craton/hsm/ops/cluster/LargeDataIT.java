@@ -40,7 +40,7 @@ class LargeDataIT {
     /** Each call passes a quarter of the data, or 16 KiB. */
     @ParameterizedTest
     @ValueSource(ints = {MEBIBYTE / 64, 0})
-    void takesNoMoreMemoryOfTheApplicationThanSmallData(int bytes) throws GeneralSecurityException {
+    void usesBoundedApplicationMemoryForLargeData(int bytes) throws GeneralSecurityException {
         int part = bytes == 0 ? MEBIBYTES / 4 * MEBIBYTE : bytes;
         List<String> lines = cluster.run(
                         Map.of(

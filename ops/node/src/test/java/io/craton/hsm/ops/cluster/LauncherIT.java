@@ -46,7 +46,7 @@ class LauncherIT {
     }
 
     @Test
-    void secretsAreTheOwnersAlone() throws IOException {
+    void secretsAreTheOwnersOnly() throws IOException {
         for (String secret : List.of("cluster.key", "ca/ca.key", "n1/node.key", "so.pin", "user.pin")) {
             assertThat(PosixFilePermissions.toString(
                             Files.getPosixFilePermissions(cluster.home().resolve(secret))))
@@ -85,7 +85,7 @@ class LauncherIT {
     }
 
     @Test
-    void statusTellsEachNodeToPeopleAndPrograms() {
+    void statusShowsEachNodeAsTableAndJson() {
         // A node waits briefly while a group elects its leader.
         Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             JsonNode nodes = new ObjectMapper().readTree(cluster.craton("status", "-o", "json"));

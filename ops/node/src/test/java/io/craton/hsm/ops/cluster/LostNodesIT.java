@@ -76,7 +76,7 @@ class LostNodesIT {
     /** The node counts towards the majority again without any application write, so another node may then fail. */
     @Test
     @Order(3)
-    void aDiskIsLostWhileNothingGoesOn() throws Exception {
+    void recoversFromDiskLossWhileIdle() throws Exception {
         make("n1", "idle");
         CLUSTER.craton("kill", "n3");
         Path data = CLUSTER.home().resolve("n3").resolve("data");

@@ -30,7 +30,7 @@ class MembersIT {
     private static final String[] ALL = {"n1", "n2", "n3", "n4", "n5", "n6"};
 
     @Test
-    void theMembersChangeUnderLoadAlsoWhereLeadersDieInTheMiddle() throws Exception {
+    void theMembersChangeUnderLoadAlsoIfLeadersDieInTheMiddle() throws Exception {
         try (TestCluster cluster = TestCluster.up(3)) {
             Applications applications = Applications.start(cluster);
             withTheMetaLeaderKilled(cluster, "adding learner n4", "add");

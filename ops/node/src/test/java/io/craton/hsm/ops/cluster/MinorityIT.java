@@ -44,7 +44,7 @@ class MinorityIT {
     }
 
     @Test
-    void tellsApplicationsAtOnceVerifiesAndGoesOnWithTheMajority() throws IOException {
+    void failsFastStillVerifiesAndRecoversWithTheMajority() throws IOException {
         LoopClient signer = cluster.loop(patient(cluster.preferring(ALONE)), "sign", "minority-signer", LOOP_SECONDS);
         // A session can move to the remaining node only with a majority, so the verifier must not begin at another.
         LoopClient verifier =

@@ -34,7 +34,7 @@ class RefusalIT {
 
     @ParameterizedTest
     @EnumSource
-    void aNodeThatCannotStartSaysWhyInOneLine(NodeStart.Spoiled spoiled) throws IOException, InterruptedException {
+    void aNodeThatCannotStartReportsWhyInOneLine(NodeStart.Spoiled spoiled) throws IOException, InterruptedException {
         NodeStart.Ended ended = new NodeStart(cluster.home(), directory).attempt(spoiled);
 
         assertThat(ended.lines()).singleElement().asString().matches("craton: .*" + spoiled.said + ".*");
@@ -42,7 +42,7 @@ class RefusalIT {
     }
 
     @Test
-    void whoStartsTheWholeClusterIsToldToo() throws IOException {
+    void reportsTheReasonWhenStartingTheWholeCluster() throws IOException {
         NodeStart copy = new NodeStart(cluster.home(), directory);
         copy.spoil(NodeStart.Spoiled.CLUSTER_KEY_OF_ANOTHER_CLUSTER);
 

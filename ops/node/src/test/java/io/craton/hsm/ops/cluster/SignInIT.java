@@ -174,7 +174,7 @@ class SignInIT {
     }
 
     @Test
-    void theProviderMayStartAnewWithAnotherKeyWhileNodesRun() throws Exception {
+    void theProviderMayRestartWithAnotherKeyWhileNodesRun() throws Exception {
         signInByDevice("n1");
         provider.close();
         provider = providers.startIssuer("second");
@@ -238,7 +238,7 @@ class SignInIT {
     }
 
     @Test
-    void aSignInsFormCountsOnlyFromTheBrowserItWasMadeFor() {
+    void aSignInFormIsBoundToItsBrowser() {
         try (BrowserContext context = browser.stranger()) {
             Page page = context.newPage();
             page.navigate(console("n1") + "/sign-in");

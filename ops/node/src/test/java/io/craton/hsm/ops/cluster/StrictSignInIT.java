@@ -79,7 +79,7 @@ class StrictSignInIT {
     }
 
     @Test
-    void aBrowserShowsACertificateAndEntersACodeWhereTheNodeAsksForOne() {
+    void aBrowserShowsACertificateAndEntersACodeIfTheNodeAsksForOne() {
         cluster.makeOperator("petra");
         allowEnrolment("petra");
         try (BrowserContext context = browser.operatorNamed("petra", "n1")) {

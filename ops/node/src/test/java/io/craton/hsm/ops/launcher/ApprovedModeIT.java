@@ -91,7 +91,7 @@ class ApprovedModeIT {
     }
 
     @Test
-    void showsWhatIsApprovedAndStartsWithKnownFilesAlone() throws IOException, InterruptedException {
+    void showsWhatIsApprovedAndStartsWithKnownFilesOnly() throws IOException, InterruptedException {
         commands.craton("up", "--nodes", "1").succeeds();
         commands.pkcs11Tool("--keypairgen", "--key-type", "EC:prime256v1", "--label", "before", "--id", "01")
                 .succeeds();

@@ -21,7 +21,7 @@ class InitIT {
     Path directory;
 
     @Test
-    void makesWhatEachNodeAcceptsAndNothingTwice() throws IOException, InterruptedException {
+    void createsWhatEachNodeAcceptsAndNothingTwice() throws IOException, InterruptedException {
         Commands commands = new Commands(directory.resolve("c"));
         String said = commands.craton("init", "192.0.2.11", "192.0.2.12", "n3.example.org")
                 .succeeds()

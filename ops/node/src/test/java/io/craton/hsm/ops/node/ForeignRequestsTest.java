@@ -208,7 +208,7 @@ class ForeignRequestsTest {
     }
 
     @Test
-    void grpcTakesNothingThatAPageCanSendAndAnswersOnlyHealthWithoutACaller() throws Exception {
+    void grpcRejectsBrowserRequestsAndServesOnlyHealthAnonymously() throws Exception {
         Server grpc = part("grpc.value.server", Server.class);
         List<String> methods = grpc.getServices().stream()
                 .flatMap(service -> service.getMethods().stream())

@@ -60,7 +60,7 @@ class KnownGatewaysTest {
     }
 
     @Test
-    void areNotToldBeforeEveryMemberHasSpokenOrHadItsTime() {
+    void areWithheldUntilEveryMemberHasAnsweredOrTimedOut() {
         members.add(described("n1", Optional.of("tls://a:1")));
         members.add(silent("n2"));
         nanos = KnownGateways.STARTUP_WAIT.toNanos();

@@ -21,14 +21,14 @@ class LeaderRebalancerTest {
     private final LeaderRebalancer rebalancer = new LeaderRebalancer();
 
     @Test
-    void givesBackOnceThePreferredNodeWasFitForTheWholeTime() {
+    void returnsLeadershipOnceThePreferredNodeStayedHealthy() {
         assertThat(rebalancer.next(Set.of(G1), start)).isEmpty();
         assertThat(rebalancer.next(Set.of(G1), start + STEADY - 1)).isEmpty();
         assertThat(rebalancer.next(Set.of(G1), start + STEADY)).contains(G1);
     }
 
     @Test
-    void countsAnewWhenThePreferredNodeWasNotFitOnce() {
+    void countsAgainWhenThePreferredNodeWasNotFitOnce() {
         rebalancer.next(Set.of(G1), start);
         rebalancer.next(Set.of(), start + STEADY - 1);
 
@@ -37,7 +37,7 @@ class LeaderRebalancerTest {
     }
 
     @Test
-    void givesOneGroupBackAtATime() {
+    void returnsLeadershipOneGroupAtATime() {
         rebalancer.next(Set.of(G2, G1), start);
 
         assertThat(rebalancer.next(Set.of(G2, G1), start + STEADY)).contains(G1);

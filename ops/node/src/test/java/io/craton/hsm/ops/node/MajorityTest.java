@@ -16,7 +16,7 @@ class MajorityTest {
     private final Majority majority = new Majority(List.of(GroupId.META, TOKENS), () -> now);
 
     @Test
-    void isNotLostWhileAnElectionMayGoOn() {
+    void isNotLostWhileAnElectionMayContinue() {
         lead("n1");
         majority.leaderChanged(TOKENS, NOBODY);
         pass(Majority.ELECTION.minusNanos(1));

@@ -74,7 +74,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void saysThatItReachesNoMajority() throws Exception {
+    void reportsThatItReachesNoMajority() throws Exception {
         NodeProcess node = new NodeProcess(configuration, c -> parts);
         CompletableFuture<Void> run = run(node);
         parts.withoutMajority = true;
@@ -85,7 +85,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void saysThatASelfTestHasFailed() throws Exception {
+    void reportsThatASelfTestHasFailed() throws Exception {
         NodeProcess node = new NodeProcess(configuration, c -> parts);
         CompletableFuture<Void> run = run(node);
         parts.withoutMajority = true;
@@ -148,7 +148,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void goesOnWithAPartThatStartsLateAndSaysSoMeanwhile() throws Exception {
+    void continuesWithAPartThatStartsLateAndReportsItMeanwhile() throws Exception {
         NodeProcess node = new NodeProcess(configuration, c -> {
             awaitRelease();
             return parts;
@@ -215,7 +215,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void endsWithTheReasonWhenAPartHasStoppedForGood() {
+    void endsWithTheReasonWhenAPartHasStoppedPermanently() {
         CompletableFuture<Void> run = run(new NodeProcess(configuration, c -> parts));
         awaitState("waiting");
         parts.failure.complete("the replica of g1 has stopped");
@@ -226,7 +226,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void saysWhenItDidNotStopInTime() {
+    void reportsWhenItDidNotStopInTime() {
         parts.closeHangs = true;
         NodeProcess node = new NodeProcess(configuration, c -> parts);
         CompletableFuture<Void> run = run(node);

@@ -27,7 +27,7 @@ class SelfTestMonitorTest {
     }
 
     @Test
-    void hasTheModuleTestItselfAgainAfterTheInterval() {
+    void repeatsSelfTestsAfterTheInterval() {
         CryptoModule module = breakable.module();
         Instant before = Instant.now();
         try (SelfTestMonitor watch = new SelfTestMonitor(module, Duration.ofMillis(10), steps::incrementAndGet)) {

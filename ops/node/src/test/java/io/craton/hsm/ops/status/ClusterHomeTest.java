@@ -41,7 +41,7 @@ class ClusterHomeTest {
     }
 
     @Test
-    void tellsANodesProcessFromOneThatGotItsNumber() throws IOException {
+    void distinguishesANodesProcessFromOneThatGotItsNumber() throws IOException {
         Process node = new ProcessBuilder(
                         "tail", "-f", home.resolve("n2").resolve("node.conf").toString())
                 .start();
@@ -64,7 +64,7 @@ class ClusterHomeTest {
         "'INFO node n1 of cluster c started|INFO node n1 is stopping', it was stopped",
         "'INFO node n1 of cluster c started', 'its process was killed or exited unexpectedly; last log line: INFO node n1 of cluster c started'"
     })
-    void saysWhyANodeIsDown(String log, String reason) throws IOException {
+    void reportsWhyANodeIsDown(String log, String reason) throws IOException {
         String earlier = "craton: a reason of an earlier start\n";
         Path directory = Files.createDirectory(home.resolve("n1").resolve("log"));
         Files.writeString(directory.resolve("node.log"), earlier + log.replace('|', '\n'));
@@ -99,7 +99,7 @@ class ClusterHomeTest {
     }
 
     @Test
-    void waitsForOneNodeAlone() throws IOException, InterruptedException {
+    void waitsForOneNodeOnly() throws IOException, InterruptedException {
         try (StatusServer one = serve("n1", true)) {
             assertThat(one).isNotNull();
             assertThat(new ClusterHome(home).awaitServing("n1"::equals, Duration.ofSeconds(10), line -> {}))
@@ -118,7 +118,7 @@ class ClusterHomeTest {
     }
 
     @Test
-    void saysWhereThereIsNoCluster() {
+    void reportsWhereThereIsNoCluster() {
         assertThatThrownBy(() -> new ClusterHome(home.resolve("none")).reports())
                 .hasMessageStartingWith("there is no cluster in ");
     }

@@ -46,7 +46,7 @@ class StatusServerTest {
     }
 
     @Test
-    void isForTheOwnerAlone() throws IOException {
+    void isAccessibleOnlyToTheOwner() throws IOException {
         Path socket = directory.resolve("status.sock");
         try (StatusServer server = StatusServer.start(socket, () -> REPORT)) {
             assertThat(server).isNotNull();
@@ -56,7 +56,7 @@ class StatusServerTest {
     }
 
     @Test
-    void goesOnAfterAReportThatFailed() throws IOException {
+    void continuesAfterAReportThatFailed() throws IOException {
         Path socket = directory.resolve("status.sock");
         boolean[] fail = {true};
         try (StatusServer server = StatusServer.start(socket, () -> {
@@ -73,7 +73,7 @@ class StatusServerTest {
     }
 
     @Test
-    void takesThePlaceOfASocketThatNobodyAnswersOn() throws IOException {
+    void replacesAStaleSocket() throws IOException {
         Path socket = directory.resolve("status.sock");
         try (ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             dead.bind(UnixDomainSocketAddress.of(socket));

@@ -60,7 +60,7 @@ class RecordFormatTest {
     }
 
     @Test
-    void cefNamesWhatItsDictionaryHasAndLabelsTheRest() {
+    void cefUsesDictionaryKeysAndLabelsTheRest() {
         AuditRecord record = signature();
         assertThat(RecordFormat.cef.text(record))
                 .startsWith(
@@ -72,7 +72,7 @@ class RecordFormatTest {
     }
 
     @Test
-    void cefCannotBeBrokenByWhatSomebodyIsCalled() {
+    void cefEscapesNames() {
         String name = "ldap:a|b=c\\d\ne|";
         AuditRecord record = record(new Actor.Person(name, "2001:db8::1"), Act.of("a|b\\c"), "PIN_INCORRECT", "");
         assertThat(RecordFormat.cef.text(record))
@@ -119,7 +119,7 @@ class RecordFormatTest {
     }
 
     @Test
-    void ocsfTellsWhatWasDoneToObjectsAndOverTheApi() throws Exception {
+    void ocsfReportsWhatWasDoneToObjectsAndOverTheApi() throws Exception {
         assertThat(activity("GenerateKey")).isEqualTo(1);
         assertThat(activity("audit.list-files")).isEqualTo(2);
         assertThat(activity("getAuditFiles")).as("a record of an earlier build").isEqualTo(2);
@@ -137,7 +137,7 @@ class RecordFormatTest {
     }
 
     @Test
-    void aLineThatIsNoRecordIsNone() {
+    void ignoresALineThatIsNotARecord() {
         for (String line :
                 new String[] {"", "{", "{\"checkpoint\":\"x\"}", "{\"operation\":{\"a\":1},\"time\":\"x\"}"}) {
             assertThat(AuditRecord.parse(line.getBytes(StandardCharsets.UTF_8))).isEmpty();

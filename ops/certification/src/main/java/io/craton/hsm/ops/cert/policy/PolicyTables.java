@@ -7,7 +7,7 @@ import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.crypto.ModuleState;
-import io.craton.hsm.crypto.random.ExaminedEntropy;
+import io.craton.hsm.crypto.random.TestableEntropy;
 import io.craton.hsm.crypto.selftest.SelfTest;
 import io.craton.hsm.ops.cert.policy.ModuleInformation.Access;
 import io.craton.hsm.ops.cert.policy.ModuleInformation.Authentication;
@@ -89,12 +89,12 @@ final class PolicyTables {
     }
 
     static List<EntropySource> entropySources() {
-        int counted = ExaminedEntropy.healthTests().bitsPerSample();
+        int counted = TestableEntropy.healthTests().bitsPerSample();
         return List.of(new EntropySource(
                 "Linux getrandom(2)",
                 "No ESV certificate: no assurance of the minimum strength of generated SSPs",
                 "Linux",
-                ExaminedEntropy.SAMPLE_BITS + " bits",
+                TestableEntropy.SAMPLE_BITS + " bits",
                 counted + " bits are credited",
                 "None in the module"));
     }

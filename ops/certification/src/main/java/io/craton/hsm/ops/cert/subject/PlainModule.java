@@ -8,7 +8,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.key.KeyImport;
 import java.nio.file.Path;
@@ -22,11 +22,11 @@ import java.util.function.Predicate;
  * throw {@link NotOfferedException}. Not thread-safe.
  */
 public final class PlainModule implements AutoCloseable {
-    private final ExaminedModule examined;
+    private final TestableModule examined;
     private final Optional<Path> backendsDirectory;
-    private final Map<ExaminedModule.Subject, PlainModule> others = new EnumMap<>(ExaminedModule.Subject.class);
+    private final Map<TestableModule.Subject, PlainModule> others = new EnumMap<>(TestableModule.Subject.class);
 
-    PlainModule(ExaminedModule examined, Optional<Path> backendsDirectory) {
+    PlainModule(TestableModule examined, Optional<Path> backendsDirectory) {
         this.examined = examined;
         this.backendsDirectory = backendsDirectory;
     }
@@ -34,15 +34,15 @@ public final class PlainModule implements AutoCloseable {
     /**
      * @throws io.craton.hsm.crypto.CryptoStartException if the backend cannot be loaded or fails a known-answer test
      */
-    public static PlainModule open(ExaminedModule.Subject subject, Optional<Path> backendsDirectory) {
-        return new PlainModule(ExaminedModule.open(subject, backendsDirectory), backendsDirectory);
+    public static PlainModule open(TestableModule.Subject subject, Optional<Path> backendsDirectory) {
+        return new PlainModule(TestableModule.open(subject, backendsDirectory), backendsDirectory);
     }
 
     public CryptoModule module() {
         return examined.module();
     }
 
-    ExaminedModule examined() {
+    TestableModule examined() {
         return examined;
     }
 
@@ -53,8 +53,8 @@ public final class PlainModule implements AutoCloseable {
      * @throws IllegalStateException if the other provider rejects the result
      */
     void check(String what, String backend, Predicate<PlainModule> isRight) {
-        ExaminedModule.Subject other =
-                backend.equals("jdk") ? ExaminedModule.Subject.AWSLC : ExaminedModule.Subject.JDK;
+        TestableModule.Subject other =
+                backend.equals("jdk") ? TestableModule.Subject.AWSLC : TestableModule.Subject.JDK;
         if (!isRight.test(others.computeIfAbsent(other, it -> open(it, backendsDirectory)))) {
             throw new IllegalStateException(what + " from " + backend + " failed verification by " + other);
         }

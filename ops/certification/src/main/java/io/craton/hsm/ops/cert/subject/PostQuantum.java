@@ -12,7 +12,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.Encapsulation;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.key.KeyImport;
 import java.util.Arrays;
@@ -37,7 +37,7 @@ public record PostQuantum(PlainModule module) {
     /** A shared secret and its ciphertext. */
     public record Shared(byte[] secret, byte[] ciphertext) {}
 
-    public ExaminedModule.Pair pairOf(ParameterSet set, byte[] random) {
+    public TestableModule.Pair pairOf(ParameterSet set, byte[] random) {
         return Answers.of(module.examined().pairOf(set, random), set);
     }
 

@@ -6,7 +6,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ParameterSet;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.Names;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import io.craton.hsm.ops.cert.subject.PostQuantum;
@@ -17,7 +17,7 @@ enum ContextSignatures implements AcvpAlgorithm {
         @Override
         Group group(PostQuantum keys, ParameterSet set, Fields group) {
             return (test, response) -> {
-                ExaminedModule.Pair pair = keys.pairOf(set, random(set, test));
+                TestableModule.Pair pair = keys.pairOf(set, random(set, test));
                 response.put("pk", hex(pair.publicValue())).put("sk", hex(pair.privateValue()));
             };
         }

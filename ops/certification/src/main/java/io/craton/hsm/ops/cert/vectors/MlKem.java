@@ -4,7 +4,7 @@ import static io.craton.hsm.ops.cert.vectors.Fields.hex;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.ParameterSet;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.Names;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import io.craton.hsm.ops.cert.subject.PostQuantum;
@@ -17,7 +17,7 @@ enum MlKem implements AcvpAlgorithm {
             group.choice("testType", "AFT");
             ParameterSet set = Names.set(group.text("parameterSet"));
             return (test, response) -> {
-                ExaminedModule.Pair pair = new PostQuantum(module).pairOf(set, seed(test));
+                TestableModule.Pair pair = new PostQuantum(module).pairOf(set, seed(test));
                 response.put("ek", hex(pair.publicValue())).put("dk", hex(pair.privateValue()));
             };
         }

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cert.vectors;
 import static io.craton.hsm.ops.cert.vectors.Fields.hex;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.crypto.random.ExaminedDrbg;
+import io.craton.hsm.crypto.random.TestableDrbg;
 import io.craton.hsm.ops.cert.subject.NotOfferedException;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 
@@ -24,8 +24,8 @@ final class RandomGenerator implements AcvpAlgorithm {
 
     private static void generate(Fields test, boolean isResistant, int bytes, ObjectNode response) {
         byte[] returned = NOTHING;
-        try (ExaminedDrbg drbg =
-                new ExaminedDrbg(test.bytes("entropyInput"), test.bytes("nonce"), test.bytes("persoString"))) {
+        try (TestableDrbg drbg =
+                new TestableDrbg(test.bytes("entropyInput"), test.bytes("nonce"), test.bytes("persoString"))) {
             for (Fields step : test.list("otherInput")) {
                 boolean isRequest =
                         step.choice("intendedUse", "generate", "reSeed").equals("generate");

@@ -5,7 +5,7 @@ import static io.craton.hsm.ops.cert.wrapper.Commands.joined;
 
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ParameterSet;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.Names;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import io.craton.hsm.ops.cert.subject.PostQuantum;
@@ -72,7 +72,7 @@ final class PostQuantumCommands {
     }
 
     private List<byte[]> pair(ParameterSet set, byte[] seed) {
-        ExaminedModule.Pair pair = keys.pairOf(set, seed);
+        TestableModule.Pair pair = keys.pairOf(set, seed);
         return List.of(pair.publicValue(), pair.privateValue());
     }
 

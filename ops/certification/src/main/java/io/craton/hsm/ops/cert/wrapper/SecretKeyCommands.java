@@ -8,7 +8,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
-import io.craton.hsm.crypto.random.ExaminedDrbg;
+import io.craton.hsm.crypto.random.TestableDrbg;
 import io.craton.hsm.ops.cert.subject.Ciphers;
 import io.craton.hsm.ops.cert.subject.Derivations;
 import io.craton.hsm.ops.cert.subject.Hashes;
@@ -187,20 +187,20 @@ final class SecretKeyCommands {
     /** The response is the output of the second generate call. */
     private static void addGenerator(Commands commands) {
         commands.add("hmacDRBG/SHA2-256", 6, it -> {
-            try (ExaminedDrbg drbg = new ExaminedDrbg(it.bytes(1), it.bytes(5), it.bytes(2))) {
+            try (TestableDrbg drbg = new TestableDrbg(it.bytes(1), it.bytes(5), it.bytes(2))) {
                 drbg.generate(it.number(0), it.bytes(3));
                 return List.of(drbg.generate(it.number(0), it.bytes(4)));
             }
         });
         commands.add("hmacDRBG-reseed/SHA2-256", 8, it -> {
-            try (ExaminedDrbg drbg = new ExaminedDrbg(it.bytes(1), it.bytes(7), it.bytes(2))) {
+            try (TestableDrbg drbg = new TestableDrbg(it.bytes(1), it.bytes(7), it.bytes(2))) {
                 drbg.reseed(it.bytes(4), it.bytes(3));
                 drbg.generate(it.number(0), it.bytes(5));
                 return List.of(drbg.generate(it.number(0), it.bytes(6)));
             }
         });
         commands.add("hmacDRBG-pr/SHA2-256", 8, it -> {
-            try (ExaminedDrbg drbg = new ExaminedDrbg(it.bytes(1), it.bytes(7), it.bytes(2))) {
+            try (TestableDrbg drbg = new TestableDrbg(it.bytes(1), it.bytes(7), it.bytes(2))) {
                 drbg.reseed(it.bytes(4), it.bytes(3));
                 drbg.generate(it.number(0), NOTHING);
                 drbg.reseed(it.bytes(6), it.bytes(5));

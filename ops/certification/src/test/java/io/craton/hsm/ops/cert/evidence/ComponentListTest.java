@@ -39,7 +39,7 @@ class ComponentListTest {
     }
 
     @Test
-    void addsTheProvidersAndTheLibrarysOpenSslToWhatMavenKnows() throws IOException {
+    void addsProvidersAndOpenSslToTheMavenComponents() throws IOException {
         JsonNode components =
                 new ObjectMapper().readTree(ComponentList.of(repository)).get("components");
 
@@ -51,7 +51,7 @@ class ComponentListTest {
     }
 
     @Test
-    void refusesALibraryOfWhichNobodyKnowsWhatIsInIt() throws IOException {
+    void refusesALibraryWithUnknownComponents() throws IOException {
         write(BuildRecord.LIBRARY, "something else");
 
         assertThatThrownBy(() -> ComponentList.of(repository))

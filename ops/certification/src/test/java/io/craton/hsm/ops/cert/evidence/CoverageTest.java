@@ -50,7 +50,7 @@ class CoverageTest {
     }
 
     @Test
-    void tellsWhatTheTestsOfTheLatestRunShow() throws IOException {
+    void reportsWhatTheTestsOfTheLatestRunShow() throws IOException {
         Coverage coverage = after("");
 
         assertThat(state(coverage, "TE10.09.03")).isEqualTo(State.COVERED);
@@ -82,7 +82,7 @@ class CoverageTest {
     }
 
     @Test
-    void saysWhyWhereNoTestIsNamed() {
+    void reportsWhyIfNoTestIsNamed() {
         assertThat(TestRequirement.all())
                 .filteredOn(it -> it.applies() && it.isForTests())
                 .hasSize(90)

@@ -3,8 +3,8 @@ package io.craton.hsm.ops.cert.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.crypto.BreakableModule;
-import io.craton.hsm.crypto.ExaminedModule.Subject;
-import io.craton.hsm.ops.cert.ExaminedModules;
+import io.craton.hsm.crypto.TestableModule.Subject;
+import io.craton.hsm.ops.cert.TestableModules;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class SelfTestLogTest {
 
     @Test
     void holdsEveryKnownAnswerWithItsSource() {
-        SelfTestLog log = SelfTestLog.run(ExaminedModules.of(Subject.JDK).module(), Validation.NONE, NOON);
+        SelfTestLog log = SelfTestLog.run(TestableModules.of(Subject.JDK).module(), Validation.NONE, NOON);
 
         assertThat(log.passed()).isTrue();
         assertThat(log.failure()).isEmpty();

@@ -61,7 +61,7 @@ class SecurityPolicyTest {
     }
 
     @Test
-    void tellsOfEveryServiceOfApplicationsAndNoOther() {
+    void listsExactlyTheApplicationServices() {
         List<String> told = Arrays.stream(ApplicationService.values())
                 .flatMap(service -> service.calls().stream())
                 .toList();
@@ -76,7 +76,7 @@ class SecurityPolicyTest {
     }
 
     @Test
-    void tellsOfEveryServiceOfOperatorsAndNoOther(@TempDir Path directory) throws Exception {
+    void listsExactlyTheOperatorServices(@TempDir Path directory) throws Exception {
         try (TokenSessions sessions = new TokenSessions(FakeNode.AWAY)) {
             assertThat(Api.routes(
                                     new NodeFiles(directory).load(),

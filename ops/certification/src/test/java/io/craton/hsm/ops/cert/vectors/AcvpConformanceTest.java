@@ -2,9 +2,9 @@ package io.craton.hsm.ops.cert.vectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.crypto.ExaminedModule.Subject;
+import io.craton.hsm.crypto.TestableModule.Subject;
 import io.craton.hsm.crypto.Vectors;
-import io.craton.hsm.ops.cert.ExaminedModules;
+import io.craton.hsm.ops.cert.TestableModules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class AcvpConformanceTest {
     private String line(Subject subject, AcvpFile file) throws IOException {
         Path responses = directory.resolve("responses.json");
         long from = System.nanoTime();
-        VectorRun.Result result = new VectorRun(ExaminedModules.of(subject), true, _ -> {})
+        VectorRun.Result result = new VectorRun(TestableModules.of(subject), true, _ -> {})
                 .run(AcvpFile.open(file.prompts()), responses, subject.name(), false);
         result.leftOut().forEach((reason, count) -> leftOut.merge(reason, count, Integer::sum));
         answered += result.answered();
@@ -94,7 +94,7 @@ class AcvpConformanceTest {
     }
 
     @Test
-    void answersAsExpectedOnAwsLcAlone() throws IOException {
+    void answersAsExpectedOnAwsLcOnly() throws IOException {
         Assumptions.assumeTrue(IS_LONG, "a long test");
         answersAll(Subject.AWSLC);
 
@@ -102,7 +102,7 @@ class AcvpConformanceTest {
     }
 
     @Test
-    void answersAsExpectedOnTheJdkAlone() throws IOException {
+    void answersAsExpectedOnTheJdkOnly() throws IOException {
         Assumptions.assumeTrue(IS_LONG, "a long test");
         answersAll(Subject.JDK);
 
@@ -110,7 +110,7 @@ class AcvpConformanceTest {
     }
 
     @Test
-    void answersAsExpectedOnBouncyCastleAlone() throws IOException {
+    void answersAsExpectedOnBouncyCastleOnly() throws IOException {
         Assumptions.assumeTrue(IS_LONG, "a long test");
         answersAll(Subject.BC);
 
@@ -118,7 +118,7 @@ class AcvpConformanceTest {
     }
 
     @Test
-    void answersAsExpectedOnTheValidatedModuleAlone() throws IOException {
+    void answersAsExpectedOnTheValidatedModuleOnly() throws IOException {
         Assumptions.assumeTrue(IS_LONG, "a long test");
         answersAll(Subject.BCFIPS);
 

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cert.vectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ParameterSet;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.Curve;
 import io.craton.hsm.ops.cert.subject.EllipticCurves;
 import io.craton.hsm.ops.cert.subject.Names;
@@ -167,14 +167,14 @@ final class RegisteredKeyPairTests extends RegisteredTests {
         }
     }
 
-    private ExaminedModule.Pair pair(ParameterSet set) {
+    private TestableModule.Pair pair(ParameterSet set) {
         return new PostQuantum(module).pairOf(set, bytes(set.randomBytes()));
     }
 
     private void addKem(JsonNode it) {
         for (String name : texts(it.path("parameterSets"))) {
             ParameterSet set = Names.set(name);
-            ExaminedModule.Pair pair = pair(set);
+            TestableModule.Pair pair = pair(set);
             String ek = HexFormat.of().formatHex(pair.publicValue());
             String dk = HexFormat.of().formatHex(pair.privateValue());
             String ciphertext = hex(set.outputBytes() * Byte.SIZE);
@@ -211,7 +211,7 @@ final class RegisteredKeyPairTests extends RegisteredTests {
         JsonNode sets = capability.isMissingNode() ? it.path("parameterSets") : capability.path("parameterSets");
         for (String name : texts(sets)) {
             ParameterSet set = Names.set(name);
-            ExaminedModule.Pair pair = pair(set);
+            TestableModule.Pair pair = pair(set);
             // The small SLH-DSA parameter sets take seconds per signature.
             boolean isFast = set.keyType() == KeyType.ML_DSA || name.endsWith("128f");
             List<String> hashes = isFast ? texts(capability.path("hashAlgs")) : List.of();
@@ -220,7 +220,7 @@ final class RegisteredKeyPairTests extends RegisteredTests {
         }
     }
 
-    private void addContextSignature(ParameterSet set, ExaminedModule.Pair pair, String prehash, String hash) {
+    private void addContextSignature(ParameterSet set, TestableModule.Pair pair, String prehash, String hash) {
         int seedBits = set.keyType() == KeyType.ML_DSA ? 256 : set.randomBytes() / 3 * Byte.SIZE;
         add(
                 "parameterSet",

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.crypto.ExaminedModule.Subject;
-import io.craton.hsm.ops.cert.ExaminedModules;
+import io.craton.hsm.crypto.TestableModule.Subject;
+import io.craton.hsm.ops.cert.TestableModules;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class RegistrationTest {
 
     @Test
     void nothingThatIsRegisteredIsRefused(@TempDir Path directory) throws IOException {
-        PlainModule module = ExaminedModules.of(Subject.AUTO);
+        PlainModule module = TestableModules.of(Subject.AUTO);
         for (JsonNode capability : Registration.of(module.module())) {
             List<Map<String, Object>> tests = RegisteredTests.of(module, capability).stream()
                     .filter(test -> IS_LONG || !isSlow(capability, test))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.craton.hsm.crypto.ExaminedModule.Subject;
-import io.craton.hsm.ops.cert.ExaminedModules;
+import io.craton.hsm.crypto.TestableModule.Subject;
+import io.craton.hsm.ops.cert.TestableModules;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ class VectorRunTest {
 
     private VectorRun.Result run(Path vectors, boolean isPartial, boolean resumes) throws IOException {
         VectorFile file = ((VectorFile.Contents.Vectors) VectorFile.open(vectors)).file();
-        return new VectorRun(ExaminedModules.of(Subject.JDK), isPartial, notes::add)
+        return new VectorRun(TestableModules.of(Subject.JDK), isPartial, notes::add)
                 .run(file, directory.resolve("responses.json"), "run", resumes);
     }
 
@@ -56,7 +56,7 @@ class VectorRunTest {
     }
 
     @Test
-    void answersInTheFormThatItWasAsked() throws IOException {
+    void answersInTheRequestedFormat() throws IOException {
         String set = SET.formatted(GROUP.formatted(1));
 
         JsonNode bare = responses(set);
@@ -74,7 +74,7 @@ class VectorRunTest {
     }
 
     @Test
-    void takesFieldsInAnyOrderAndCompressedFiles() throws IOException {
+    void acceptsFieldsInAnyOrderAndCompressedFiles() throws IOException {
         String set = """
                 [{"algorithm":"SHA2-256","revision":"1.0","testGroups":[{"tests":[{"len":24,"msg":"616263","tcId":3}],"tgId":4,"testType":"AFT"},
                 {"tests":null,"tgId":5,"testType":"AFT"}],"vsId":9}]""";
@@ -102,7 +102,7 @@ class VectorRunTest {
     }
 
     @Test
-    void refusesFilesThatAreNoVectors() throws IOException {
+    void refusesFilesThatAreNotVectors() throws IOException {
         for (String content :
                 List.of("", "{}", "[]", "[1]", "{\"testGroups\":3}", SET.formatted("") + "{}", "{\"testGroups\":[{")) {
             Path file = file(content);
@@ -111,7 +111,7 @@ class VectorRunTest {
     }
 
     @Test
-    void stopsAtWhatNobodyKnowsAndNamesTheGroup() throws IOException {
+    void stopsAtAnUnknownTestAndNamesTheGroup() throws IOException {
         String group = GROUP.formatted(3).replace("AFT", "XYZ");
         Path file = file(SET.formatted(GROUP.formatted(1) + "," + group));
 
@@ -122,7 +122,7 @@ class VectorRunTest {
     }
 
     @Test
-    void stopsAtWhatTheModuleDoesNotOfferUnlessToldToGoOn() throws IOException {
+    void stopsAtWhatTheModuleDoesNotOfferUnlessToldToContinue() throws IOException {
         String unknown = SET.replace("SHA2-256", "ACVP-AES-XTS").formatted(GROUP.formatted(1));
         Path file = file("[" + unknown + "," + SET.formatted(GROUP.formatted(2).replace("24", "23")) + "]");
 
@@ -137,7 +137,7 @@ class VectorRunTest {
     }
 
     @Test
-    void goesOnAfterTheLastGroupThatIsWhole() throws IOException {
+    void continuesAfterTheLastGroupThatIsWhole() throws IOException {
         Path vectors = file("[{\"acvVersion\":\"1.0\"}," + SET.formatted(GROUP.formatted(1) + "," + GROUP.formatted(2))
                 + "," + SET.formatted(GROUP.formatted(3)) + "]");
         run(vectors, false, false);
@@ -191,7 +191,7 @@ class VectorRunTest {
 
     /** Points off their curve, numbers out of range, and values of wrong lengths. */
     @Test
-    void answersThatWhatIsMalformedDoesNotPass() throws IOException {
+    void reportsMalformedInputAsNotPassed() throws IOException {
         Random random = new Random(11);
         Map<String, String> groups = Map.of(
                 "\"ECDSA\",\"mode\":\"keyVer\",\"revision\":\"1.0\"", "\"curve\":\"P-256\"",

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.crypto.ExaminedModule.Subject;
+import io.craton.hsm.crypto.TestableModule.Subject;
 import io.craton.hsm.crypto.Vectors;
-import io.craton.hsm.ops.cert.ExaminedModules;
+import io.craton.hsm.ops.cert.TestableModules;
 import io.craton.hsm.ops.cert.subject.NotOfferedException;
 import io.craton.hsm.ops.cert.vectors.AcvpFile;
 import java.io.IOException;
@@ -104,7 +104,7 @@ class WrapperConformanceTest {
     @ParameterizedTest
     @EnumSource
     void answersAsExpected(Dialect dialect) throws IOException {
-        Harness harness = new Harness(ExaminedModules.of(Subject.AUTO), dialect);
+        Harness harness = new Harness(TestableModules.of(Subject.AUTO), dialect);
         for (AcvpFile file : AcvpFile.all()) {
             JsonNode content = read(file.prompts());
             ArrayNode responses = JSON.createArrayNode();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.crypto.ExaminedModule.Subject;
-import io.craton.hsm.ops.cert.ExaminedModules;
+import io.craton.hsm.crypto.TestableModule.Subject;
+import io.craton.hsm.ops.cert.TestableModules;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import io.craton.hsm.ops.cert.vectors.Registration;
 import io.craton.hsm.ops.cert.vectors.VectorFile;
@@ -50,7 +50,7 @@ class WrapperTest {
     }
 
     private List<List<byte[]>> answers(Dialect dialect) throws IOException, Wrapper.RequestException {
-        PlainModule module = ExaminedModules.of(Subject.AUTO);
+        PlainModule module = TestableModules.of(Subject.AUTO);
         ArrayNode registration = Registration.of(module.module());
         new Wrapper(module, dialect, registration).run(new ByteArrayInputStream(requests.toByteArray()), responses);
         return read();
@@ -266,7 +266,7 @@ class WrapperTest {
                     .toList();
             Path file = Files.writeString(directory.resolve("vectors.json"), replay.vectors(tests));
             Path responses = directory.resolve("responses.json");
-            new VectorRun(ExaminedModules.of(Subject.AUTO), false, _ -> {})
+            new VectorRun(TestableModules.of(Subject.AUTO), false, _ -> {})
                     .run(((VectorFile.Contents.Vectors) VectorFile.open(file)).file(), responses, "run", false);
             List<String> ofRunner = new ObjectMapper()
                     .readTree(responses.toFile())
@@ -291,7 +291,7 @@ class WrapperTest {
     }
 
     @Test
-    void endsAtWhatItCannotAnswerAfterWhatItCould() throws Exception {
+    void stopsAtTheFirstUnsupportedRequest() throws Exception {
         ask("SHA-1", NONE);
         ask("AES-XTS/encrypt", NONE);
         ask("SHA-1", NONE);

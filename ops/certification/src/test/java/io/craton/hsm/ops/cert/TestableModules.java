@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cert;
 
 import io.craton.hsm.core.Repository;
-import io.craton.hsm.crypto.ExaminedModule;
+import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** One module of each kind for all tests of a process. They are never closed. */
-public final class ExaminedModules {
+public final class TestableModules {
     private static final Path BACKENDS = Repository.resolve("crypto-backend/target/backends");
 
-    private static final Map<ExaminedModule.Subject, PlainModule> OPENED = new EnumMap<>(ExaminedModule.Subject.class);
+    private static final Map<TestableModule.Subject, PlainModule> OPENED = new EnumMap<>(TestableModule.Subject.class);
 
-    private ExaminedModules() {}
+    private TestableModules() {}
 
-    public static synchronized PlainModule of(ExaminedModule.Subject subject) {
+    public static synchronized PlainModule of(TestableModule.Subject subject) {
         return OPENED.computeIfAbsent(subject, it -> PlainModule.open(it, Optional.of(BACKENDS)));
     }
 }

@@ -4,7 +4,7 @@ package io.craton.hsm.crypto.random;
  * Raw samples from the entropy source of the process, before health tests, for entropy assessment. These samples never
  * seed a generator. Not thread-safe.
  */
-public final class ExaminedEntropy {
+public final class TestableEntropy {
     /** Each sample is one byte. */
     public static final int SAMPLE_BITS = Byte.SIZE;
 

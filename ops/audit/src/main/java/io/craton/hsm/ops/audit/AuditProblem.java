@@ -5,4 +5,4 @@ package io.craton.hsm.ops.audit;
  *
  * @param message describes the problem and what to do about it
  */
-public record Trouble(String node, String message) {}
+public record AuditProblem(String node, String message) {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * #module}, it exposes the internal functions of FIPS 203, 204 and 205, which take their randomness from the caller.
  * The module calls the same functions after drawing random bytes. Never used to serve applications. Thread-safe.
  */
-public final class ExaminedModule implements AutoCloseable {
+public final class TestableModule implements AutoCloseable {
     /** The implementation under test. */
     public enum Subject {
         /** All backends, each for the mechanisms that a node uses it for. */
@@ -44,7 +44,7 @@ public final class ExaminedModule implements AutoCloseable {
     private final CryptoModule module;
     private final Backends backends;
 
-    ExaminedModule(CryptoModule module, Backends backends) {
+    TestableModule(CryptoModule module, Backends backends) {
         this.module = module;
         this.backends = backends;
     }
@@ -53,7 +53,7 @@ public final class ExaminedModule implements AutoCloseable {
      * @param backendsDirectory as in {@link CryptoSettings}
      * @throws CryptoStartException if the backend cannot be loaded or fails a known-answer test
      */
-    public static ExaminedModule open(Subject subject, Optional<Path> backendsDirectory) {
+    public static TestableModule open(Subject subject, Optional<Path> backendsDirectory) {
         MechanismPolicy policy = subject == Subject.BCFIPS ? MechanismPolicy.APPROVED : MechanismPolicy.STANDARD;
         CryptoSettings settings = new CryptoSettings(backendsDirectory, false, BackendChoice.AUTO, policy);
         CryptoStart.Choices choices = subject == Subject.AUTO
@@ -64,7 +64,7 @@ public final class ExaminedModule implements AutoCloseable {
                 .map(known -> BackendLoader.load(known, settings))
                 .flatMap(it -> it instanceof BackendLoader.Loaded.Ready(Backend ready) ? Stream.of(ready) : Stream.of())
                 .toList();
-        return new ExaminedModule(module, new Backends(loaded));
+        return new TestableModule(module, new Backends(loaded));
     }
 
     public CryptoModule module() {

@@ -4,10 +4,10 @@ package io.craton.hsm.crypto.random;
  * The production HMAC_DRBG code with tester-supplied entropy, for known-answer testing (SP 800-90A, section 11.3). Its
  * output is never used as random bytes. Not thread-safe.
  */
-public final class ExaminedDrbg implements AutoCloseable {
+public final class TestableDrbg implements AutoCloseable {
     private final HmacDrbg drbg;
 
-    public ExaminedDrbg(byte[] entropy, byte[] nonce, byte[] personalization) {
+    public TestableDrbg(byte[] entropy, byte[] nonce, byte[] personalization) {
         this.drbg = new HmacDrbg(entropy, nonce, personalization);
     }
 

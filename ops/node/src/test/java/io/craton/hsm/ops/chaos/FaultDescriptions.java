@@ -11,12 +11,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /** The control file of {@code fault_shim.c}, which selects the system calls of one node that fail. */
-final class FaultWords {
+final class FaultDescriptions {
     private static final int WORDS = 3;
 
     private final MappedByteBuffer words;
 
-    FaultWords(Path file) {
+    FaultDescriptions(Path file) {
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             words = channel.map(MapMode.READ_WRITE, 0, WORDS * Long.BYTES);
