@@ -2,6 +2,7 @@ package io.craton.hsm.auth;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -31,6 +32,11 @@ public final class BoundedHttp implements AutoCloseable {
         client = authorities.isEmpty()
                 ? builder.build()
                 : builder.sslContext(TrustedTls.of(authorities)).build();
+    }
+
+    /** The scheme, host and port of a URL, for log messages. Its other parts may contain a secret. */
+    public static String origin(URI url) {
+        return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
     }
 
     /** @throws IOException if the request fails, times out, or the response is too large */

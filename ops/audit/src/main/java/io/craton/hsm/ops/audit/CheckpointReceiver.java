@@ -36,7 +36,7 @@ public final class CheckpointReceiver implements CheckpointPublisher.Target {
 
     @Override
     public String address() {
-        return url.toString();
+        return BoundedHttp.origin(url);
     }
 
     @Override

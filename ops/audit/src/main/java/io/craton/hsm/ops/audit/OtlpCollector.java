@@ -44,7 +44,7 @@ public record OtlpCollector(String node, URI url, Set<X509Certificate> authoriti
 
     @Override
     public String address() {
-        return url.toString();
+        return BoundedHttp.origin(url);
     }
 
     @Override
@@ -106,7 +106,7 @@ public record OtlpCollector(String node, URI url, Set<X509Certificate> authoriti
             if (rejected.path("rejectedLogRecords").asLong() > 0) {
                 LOG.warn(
                         "{} rejected {} records of the audit log: {}",
-                        url,
+                        BoundedHttp.origin(url),
                         rejected.path("rejectedLogRecords").asLong(),
                         rejected.path("errorMessage").asText());
             }

@@ -129,6 +129,16 @@ class HttpReceiversTest {
     }
 
     @Test
+    void keepsSecretsInUrlsOutOfTheLog() {
+        URI withSecrets = URI.create("https://user:secret@audit.example:4318/secret?token=secret");
+
+        assertThat(new OtlpCollector("n1", withSecrets, Set.of()).address()).isEqualTo("https://audit.example:4318");
+        try (CheckpointReceiver witness = new CheckpointReceiver(withSecrets, Set.of())) {
+            assertThat(witness.address()).isEqualTo("https://audit.example:4318");
+        }
+    }
+
+    @Test
     void aFileOfCheckpointsOutlivesAnUnfinishedLine() throws Exception {
         Path file = temporary.resolve("checkpoints");
         try (CheckpointFile target = new CheckpointFile(file)) {
