@@ -102,7 +102,8 @@ public record Installation(
         Path dataDirectory = conf.path("node.data-directory", configuration);
         requireNoData(dataDirectory);
         Path key = NodeFile.CLUSTER_KEY.in(configuration);
-        if (Files.exists(key) && !MessageDigest.isEqual(SafeFiles.read(key), files.get(NodeFile.CLUSTER_KEY))) {
+        if (Files.exists(key)
+                && !MessageDigest.isEqual(SafeFiles.readUntrusted(key), files.get(NodeFile.CLUSTER_KEY))) {
             throw new SetupException(key + " contains another cluster key; move it away to set up a new node here");
         }
         Access service = new Access(false, user);
@@ -110,9 +111,9 @@ public record Installation(
         SafeFiles.directory(configuration.resolve("key"), service);
         SafeFiles.directory(dataDirectory, service);
         if (founding) {
-            markFounding(dataDirectory, service);
+            FoundingMarker.write(dataDirectory, service);
         } else {
-            SafeFiles.delete(dataDirectory.resolve("raft/founding"));
+            FoundingMarker.delete(dataDirectory, service);
         }
         if (!Files.isDirectory(sockets)) {
             // systemd creates it when the service starts, but "node --check" needs it before that.
@@ -128,12 +129,6 @@ public record Installation(
                 SafeFiles.write(file.in(configuration), content(files, file), access(file, configuration));
             }
         }
-    }
-
-    /** Tells a node to create a new cluster at its first start (docs/internals/replication.md). */
-    public static void markFounding(Path data, Access access) {
-        SafeFiles.directory(data.resolve("raft"), access);
-        SafeFiles.write(data.resolve("raft/founding"), "", access);
     }
 
     private static byte[] content(Map<NodeFile, byte[]> files, NodeFile file) {

@@ -54,7 +54,7 @@ public final class NewCluster {
             createAuthorities(cluster, cluster.listEnd());
             createFirstOperators(cluster);
             Path key = NodeFile.CLUSTER_KEY.in(installation.configuration());
-            byte[] clusterKey = Files.exists(key) ? SafeFiles.read(key) : random(KEY_BYTES);
+            byte[] clusterKey = Files.exists(key) ? SafeFiles.readUntrusted(key) : random(KEY_BYTES);
             NodeConf conf = NodeConf.installed(name, List.of(node.member()), node, installation);
             installation.install(adjustment.apply(files(cluster, node, conf, clusterKey)), true);
         }
@@ -100,7 +100,7 @@ public final class NewCluster {
                 Path data = home.nodeDirectory(node.name()).resolve("data");
                 SafeFiles.directory(home.nodeDirectory(node.name()), Access.PRIVATE);
                 SafeFiles.directory(data, Access.PRIVATE);
-                Installation.markFounding(data, Access.PRIVATE);
+                FoundingMarker.write(data, Access.PRIVATE);
                 NewNodes.inPlace(cluster, node, NodeConf.demo(name, members, node), Lifetimes.DEMO);
             }
         });

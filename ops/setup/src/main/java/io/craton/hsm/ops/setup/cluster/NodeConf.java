@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -88,7 +89,10 @@ public final class NodeConf {
         this.text = text;
         try {
             this.config = ConfigFactory.parseString(
-                            text, ConfigParseOptions.defaults().setOriginDescription(origin))
+                            text,
+                            ConfigParseOptions.defaults()
+                                    .setOriginDescription(origin)
+                                    .appendIncluder(new IncludeRefusal()))
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
         } catch (ConfigException e) {
             throw new SetupException(String.valueOf(e.getMessage()), e);
@@ -153,13 +157,23 @@ public final class NodeConf {
 
     /** This configuration with the data directory, sockets and cluster key of {@code installation}. */
     public NodeConf at(Installation installation) {
-        return parse(ConfigDocumentFactory.parseString(text)
-                .withValueText("cluster.key-file", "key/cluster.key")
-                .withValueText("node.data-directory", word(installation.data().toString()))
-                .withValueText(
-                        "gateway.socket", word(installation.gatewaySocket().toString()))
-                .withValueText("status.socket", word(installation.statusSocket().toString()))
-                .render());
+        Map<String, String> paths = Map.of(
+                "cluster.key-file", "key/cluster.key",
+                "node.data-directory", installation.data().toString(),
+                "gateway.socket", installation.gatewaySocket().toString(),
+                "status.socket", installation.statusSocket().toString());
+        ConfigDocument document = ConfigDocumentFactory.parseString(text);
+        for (Map.Entry<String, String> path : new TreeMap<>(paths).entrySet()) {
+            document = document.withValueText(path.getKey(), word(path.getValue()));
+        }
+        NodeConf moved = parse(document.render());
+        // Root gives the data directory to the service user, so the machine that sent the text must not choose it.
+        paths.forEach((setting, path) -> {
+            if (!moved.config.getString(setting).equals(path)) {
+                throw new SetupException("a substitution in node.conf overrides " + setting + "; remove it");
+            }
+        });
+        return moved;
     }
 
     /** This configuration with the cluster key in a systemd credential. */

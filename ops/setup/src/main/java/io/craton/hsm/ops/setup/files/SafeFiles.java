@@ -11,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -31,7 +32,19 @@ public final class SafeFiles {
     private SafeFiles() {}
 
     public static byte[] read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        return read(file, new OpenOption[0]);
+    }
+
+    /** For a file in a directory of the service user, who must not redirect root to another file. */
+    public static byte[] readUntrusted(Path file) {
+        if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+            throw new SetupException(file + " is not a regular file; move it away");
+        }
+        return read(file, new OpenOption[] {NOFOLLOW_LINKS});
+    }
+
+    private static byte[] read(Path file, OpenOption[] options) {
+        try (InputStream in = Files.newInputStream(file, options)) {
             byte[] content = in.readNBytes(MAX_BYTES + 1);
             if (content.length > MAX_BYTES) {
                 throw new SetupException(file + " is larger than " + MAX_BYTES + " bytes");
@@ -148,7 +161,7 @@ public final class SafeFiles {
         return Objects.requireNonNull(path.toAbsolutePath().getParent());
     }
 
-    static SetupException failure(String action, Path path, IOException cause) {
+    public static SetupException failure(String action, Path path, IOException cause) {
         String reason = switch (cause) {
             case AccessDeniedException _ -> "permission denied; run the command as root or as the owner of the files";
             case NoSuchFileException _ -> "no such file or directory";

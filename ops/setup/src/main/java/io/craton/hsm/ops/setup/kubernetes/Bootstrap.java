@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.setup.kubernetes;
 
-import io.craton.hsm.ops.setup.cluster.Installation;
+import io.craton.hsm.ops.setup.cluster.FoundingMarker;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
@@ -86,7 +86,7 @@ record Bootstrap(Path dataDirectory, Supplier<SortedMap<String, State>> peers) {
         List<String> unknown = having(others, State.UNKNOWN);
         if (unknown.isEmpty()) {
             SafeFiles.directory(dataDirectory, Access.PRIVATE);
-            Installation.markFounding(dataDirectory, Access.PRIVATE);
+            FoundingMarker.write(dataDirectory, Access.PRIVATE);
         }
         return unknown;
     }

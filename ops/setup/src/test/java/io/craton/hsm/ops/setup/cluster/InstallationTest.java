@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.pki.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,64 @@ class InstallationTest {
 
         assertThat(file(first, "key/cluster.key")).hasBinaryContent(key);
         assertThat(file(first, "ca.pem")).hasContent(authority);
+    }
+
+    @Test
+    void aLinkInPlaceOfTheClusterKeyIsNotFollowed() throws IOException {
+        Installation first = first();
+        Path key = file(first, "key/cluster.key");
+        Files.delete(file(first, "node.conf"));
+        Files.delete(key);
+        Files.createSymbolicLink(key, Files.writeString(directory.resolve("shadow"), "only for root"));
+
+        assertThatThrownBy(this::first).hasMessageContaining("is not a regular file");
+
+        assertThat(key).isSymbolicLink();
+    }
+
+    @Test
+    void aLinkInTheDataDirectoryIsNotFollowed() throws IOException {
+        Path elsewhere = Files.createDirectory(directory.resolve("apt.conf.d"));
+        for (String name : List.of("a", "b")) {
+            Files.createSymbolicLink(
+                    Files.createDirectories(machine(name).data()).resolve("raft"), elsewhere);
+        }
+
+        assertThatThrownBy(this::first).hasMessageContaining("raft");
+        assertThat(elsewhere).isEmptyDirectory();
+
+        Files.delete(machine("a").data().resolve("raft"));
+        Path other = Files.createFile(elsewhere.resolve("founding"));
+        assertThatThrownBy(() -> join(first())).hasMessageContaining("raft");
+        assertThat(other).exists();
+    }
+
+    @Test
+    void theDataDirectoryMayBeALinkOnlyToADirectoryOfTheServiceUser() throws IOException {
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        Path data = Files.createSymbolicLink(directory.resolve("data"), elsewhere);
+        UserPrincipal stranger =
+                directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("54321");
+
+        assertThatThrownBy(() -> FoundingMarker.write(data, new Access(false, stranger)))
+                .hasMessageContaining("does not belong to the user");
+        assertThat(elsewhere).isEmptyDirectory();
+
+        FoundingMarker.write(data, new Access(false, Files.getOwner(elsewhere)));
+        assertThat(elsewhere.resolve("raft/founding")).exists();
+    }
+
+    @Test
+    void aConfigurationFromAnotherMachineCannotChooseDirectoriesOrIncludeFiles() throws IOException {
+        String text = Files.readString(file(first(), "node.conf"));
+        Path included = Files.writeString(directory.resolve("more.conf"), "node.data-directory = /etc");
+
+        assertThatThrownBy(() -> NodeConf.parse(text + "x { data-directory = /etc }\nnode = ${x}\n")
+                        .at(machine("b")))
+                .hasMessageContaining("node.data-directory");
+        for (String source : List.of("file(\"" + included + "\")", "url(\"" + included.toUri() + "\")")) {
+            assertThatThrownBy(() -> NodeConf.parse(text + "include " + source)).hasMessageContaining("include");
+        }
     }
 
     @Test
