@@ -2,6 +2,8 @@
 # Where the programs are in an installation. It takes the place of bin/lib/layout.sh of the source tree.
 
 readonly SERVICE_USER=craton-hsm
+# Root and other users run the code in the start-up cache, so the nodes' user must not be able to influence it.
+readonly TRAINING_USER=craton-hsm-train
 readonly CONFIGURATION_DIRECTORY=/etc/craton-hsm
 readonly STARTUP_CACHES=/var/cache/craton-hsm/startup
 

@@ -1,0 +1,78 @@
+package io.craton.hsm.ops.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.craton.hsm.core.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scripts that root runs during an installation, moved into a directory. No node is started. */
+class InstallationScriptsTest {
+    private static final Path SOURCES = Repository.resolve("ops/packaging/node");
+
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void stage() throws IOException {
+        assumeTrue(Result.of("id", "-u").out().equals("0\n"), "the scripts need root");
+        root = root.toRealPath();
+        Files.writeString(root.resolve("build-id"), "build");
+        copy("layout.sh", "bin/lib/layout.sh");
+        copy("bin/train", "bin/train");
+        copy("bin/installation", "bin/installation");
+    }
+
+    private void copy(String source, String target) throws IOException {
+        program(
+                target,
+                Files.readString(SOURCES.resolve(source))
+                        .replace("export PATH=", "export PATH=" + root + "/fake:")
+                        .replace("/var/cache/", root + "/cache/")
+                        .replace("/run/", root + "/run/"));
+    }
+
+    private void program(String name, String text) throws IOException {
+        Path file = root.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /** Root runs the code in the cache, so a compromised node must have no influence on it. */
+    @Test
+    void theStartUpCacheIsNotCreatedByTheUserOfTheNodes() throws IOException {
+        program("fake/chown", "#!/bin/sh\n");
+        program("fake/setpriv", "#!/bin/sh\necho \"$2 $4\" >>" + root + "/users\n");
+
+        Result.of("bash", root + "/bin/train").succeeds();
+
+        assertThat(Files.readAllLines(root.resolve("users"))).containsOnly("craton-hsm-train craton-hsm-train");
+        assertThat(SOURCES.resolve("systemd/sysusers.conf")).content().contains("u craton-hsm-train ");
+        assertThat(Files.getPosixFilePermissions(root.resolve("cache/craton-hsm/startup.lock")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    /** Every user can start a process of root with a command line of their choice, such as "su". */
+    @Test
+    void onlyTheRuntimeOfTheInstallationBlocksAnUpgrade() throws IOException {
+        Path java = Files.createDirectories(root.resolve("runtime/bin")).resolve("java");
+        Result.of("cp", "/bin/bash", java.toString()).succeeds();
+        String stopNextTo = """
+                (exec -a "$1" "$2" -c '"$0" stop; exit $?' "$3" io.craton.hsm.ops.Main --config)
+                """;
+        String installation = root + "/bin/installation";
+
+        Result.of("bash", "-c", stopNextTo, "bash", java.toString(), "/bin/bash", installation)
+                .succeeds();
+        assertThat(Result.of("bash", "-c", stopNextTo, "bash", java.toString(), java.toString(), installation)
+                        .fails(1)
+                        .err())
+                .contains("runs a node outside the systemd services");
+    }
+}
