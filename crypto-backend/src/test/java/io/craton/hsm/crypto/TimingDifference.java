@@ -1,9 +1,12 @@
 package io.craton.hsm.crypto;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -16,6 +19,10 @@ import java.util.stream.IntStream;
 public final class TimingDifference {
     private static final int WARM_UP_ROUNDS = 5;
     private static final int ROUNDS = 15;
+    private static final int ATTEMPTS = 10;
+
+    /** The value of |t| above which dudect considers a leak certain. */
+    private static final int DETECTED = 10;
 
     /** The percentage of measurements to keep. The slowest ones were disturbed by other load on the machine. */
     private static final int KEPT_PERCENT = 80;
@@ -23,10 +30,25 @@ public final class TimingDifference {
     private TimingDifference() {}
 
     /**
+     * Fails unless a measurement detects the leak in {@code leaky}, and finds none of that size in {@code check}. Other
+     * load on the machine can hide the known leak, so a measurement that misses it is repeated.
+     */
+    public static <T> void assertNoLeak(Consumer<T> check, Consumer<T> leaky, List<T> some, List<T> others) {
+        double known = 0;
+        for (int attempt = 0; attempt < ATTEMPTS && known <= DETECTED; attempt++) {
+            known = of(leaky, some, others);
+        }
+        double measured = of(check, some, others);
+        System.out.printf(Locale.ROOT, "t = %.1f; with a known leak: t = %.1f%n", measured, known);
+        assertThat(known).isGreaterThan(DETECTED);
+        assertThat(measured).isLessThan(known / 3);
+    }
+
+    /**
      * The median of |t| over several rounds. Without a timing difference it is about 0.7, or up to a few on a busy
      * machine.
      */
-    public static <T> double of(Consumer<T> check, List<T> some, List<T> others) {
+    private static <T> double of(Consumer<T> check, List<T> some, List<T> others) {
         double[] statistics = new double[ROUNDS];
         for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             double t = round(check, some, others, round);

@@ -1,7 +1,6 @@
 package io.craton.hsm.crypto.engine;
 
 import static io.craton.hsm.crypto.Modules.done;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
@@ -11,7 +10,6 @@ import io.craton.hsm.crypto.Modules;
 import io.craton.hsm.crypto.TimingDifference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -39,12 +37,11 @@ class MacTimingTest {
                 random.nextBytes(other);
                 far.add(other);
             }
-            double ours = TimingDifference.of(
-                    mac -> module.verify(key, Mechanism.SHA256_HMAC, None.NONE, DATA, 0, DATA.length, mac), near, far);
-            double leaky = TimingDifference.of(mac -> TimingDifference.leakyEquals(mac(module, key), mac), near, far);
-            System.out.printf(Locale.ROOT, "MAC check: t = %.1f; one that leaks: t = %.1f%n", ours, leaky);
-            assertThat(leaky).isGreaterThan(10);
-            assertThat(ours).isLessThan(leaky / 3);
+            TimingDifference.assertNoLeak(
+                    mac -> module.verify(key, Mechanism.SHA256_HMAC, None.NONE, DATA, 0, DATA.length, mac),
+                    mac -> TimingDifference.leakyEquals(mac(module, key), mac),
+                    near,
+                    far);
         }
     }
 

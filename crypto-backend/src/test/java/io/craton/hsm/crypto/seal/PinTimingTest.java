@@ -1,13 +1,10 @@
 package io.craton.hsm.crypto.seal;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.TimingDifference;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -45,17 +42,14 @@ class PinTimingTest {
         try (Secret pin = secret(right.clone());
                 Secret key = secret(random(32, 0))) {
             PinWrap.WrappedKey wrapped = PinWrap.JDK.seal(key, pin, 1);
-            double ours = TimingDifference.of(other -> PinWrap.JDK.open(wrapped, other), near, far);
-            double leaky = TimingDifference.of(
+            TimingDifference.assertNoLeak(
+                    other -> PinWrap.JDK.open(wrapped, other),
                     other -> {
                         var _ = PinWrap.JDK.open(wrapped, other);
                         var _ = other.withBytes(bytes -> TimingDifference.leakyEquals(bytes, right));
                     },
                     near,
                     far);
-            System.out.printf(Locale.ROOT, "PIN check: t = %.1f; one that leaks: t = %.1f%n", ours, leaky);
-            assertThat(leaky).isGreaterThan(10);
-            assertThat(ours).isLessThan(leaky / 3);
         } finally {
             near.forEach(Secret::close);
             far.forEach(Secret::close);

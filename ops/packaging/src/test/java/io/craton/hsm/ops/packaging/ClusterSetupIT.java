@@ -93,7 +93,8 @@ class ClusterSetupIT {
         for (String secret : List.of(USER_PIN, "/etc/craton-hsm/ca/cluster/ca.key")) {
             assertThat(first.runAs("craton-hsm", "cat", secret).fails(1).err()).contains("Permission denied");
         }
-        return find("craton-hsm join " + FIRST + " (craton1-\\S+)", out);
+        assertThat(out).contains("sudo craton-hsm join " + FIRST + "\n");
+        return find("(craton1-\\S+)", out);
     }
 
     /** From another cluster, whose listener needs the credential too. */

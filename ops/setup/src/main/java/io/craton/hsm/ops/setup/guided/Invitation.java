@@ -112,10 +112,14 @@ record Invitation(String host, JoinToken token, Duration lifetime) {
         return """
                 To add a node, install craton-hsm-node on another machine and run there:
 
-                  sudo craton-hsm join %s %s
+                  sudo craton-hsm join %s
 
-                The token works once, within %s minutes. Keep it secret: whoever uses it gets the cluster key.
-                Port %s of this machine is open until then.
+                It asks for this join token:
+
+                  %s
+
+                The token works for one machine, within %s minutes. Keep it secret: its user gets the cluster key.
+                Port %s of this machine is open until the token expires, or that machine has joined.
                 """.formatted(host, token.text(), lifetime.toMinutes(), JoinServer.PORT);
     }
 }

@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:",
-            "  sudo craton-hsm join 192.0.2.11 craton1-...",
-            "  sudo craton-hsm join 192.0.2.11            asks for the token",
+            "  sudo craton-hsm join 192.0.2.11               asks for the token",
+            "  sudo craton-hsm join 192.0.2.11 craton1-...   other users can see the token",
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })
 public final class JoinCommand extends GuidedCommand {
