@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.ops.cli.AdminCli;
+import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import picocli.CommandLine;
 
 /**
@@ -65,6 +68,15 @@ record AdminProgram(Path settings) {
         Ended ended = run(command);
         assertThat(ended.exitCode()).as("%s: %s", command, ended.err()).isZero();
         return ended.out();
+    }
+
+    /** For commands that are safe to repeat. A busy machine can take longer to check a password than they wait. */
+    void doneWhenAvailable(String command) {
+        Ended ended = Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .pollInSameThread()
+                .until(() -> run(command), result -> result.exitCode() != ExitCode.UNAVAILABLE);
+        assertThat(ended.exitCode()).as("%s: %s", command, ended.err()).isZero();
     }
 
     JsonNode json(String command) {

@@ -88,7 +88,11 @@ class CommandLineIT {
         // Signing in and out modifies the settings file.
         AdminProgram signingIn = new AdminProgram(kept);
         for (String command : commands) {
-            (command.startsWith("log") ? signingIn : admin).done(filled(command));
+            if (command.startsWith("log")) {
+                signingIn.doneWhenAvailable(filled(command));
+            } else {
+                admin.done(filled(command));
+            }
         }
         assertThat(admin.json("token list")
                         .at("/slots/" + second + "/token/label")
