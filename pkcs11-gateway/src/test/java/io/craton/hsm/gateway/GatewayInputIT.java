@@ -157,6 +157,7 @@ class GatewayInputIT {
                     .isInstanceOfSatisfying(
                             Reply.Handshake.class,
                             reply -> assertThat(reply.version()).isEqualTo(Wire.MAX_VERSION));
+            assertThat(client.code(new Request.Goodbye())).isEqualTo(Ckr.OK);
         }
     }
 
@@ -230,7 +231,7 @@ class GatewayInputIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 59, 63, 1000, 65535})
-    void refusesARequestOfAnUnknownTypeAndGoesOn(int type) throws IOException {
+    void refusesARequestOfAnUnknownTypeAndContinues(int type) throws IOException {
         try (GatewayClient client = gateway.client()) {
             client.send(frame(type, 1, new Request.Ping()));
             ReplyHeader reply = client.receive().header();

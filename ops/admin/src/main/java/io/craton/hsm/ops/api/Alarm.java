@@ -61,7 +61,7 @@ public record Alarm(String severity, String subject, String words) {
                     new Alarm(
                             WARNING,
                             node.name(),
-                            "Recovering: it started without data and does not count towards the quorum until it has caught up."));
+                            "Recovering: the node started without data. It does not count towards the quorum until it has caught up."));
         }
         for (ClusterView.Replica replica : node.groups()) {
             if (!replica.alive()) {

@@ -46,7 +46,8 @@ final class RecoveryResource {
     private RouteResult<Done> unlock(SlotId slot, ApiCall<UnlockRequest> call) {
         Optional<Role> role = role(call.request().pin());
         return role.isEmpty()
-                ? RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The field pin must be user or security-officer.")
+                ? RouteResult.refused(
+                        ProblemKind.MALFORMED_REQUEST, "The field 'pin' must be 'user' or 'security-officer'.")
                 : change(call, (admin, by) -> admin.unlockPin(slot, role.get(), by, call.deadlineNanos()));
     }
 

@@ -82,7 +82,7 @@ public final class NodeMetrics {
             .with(
                     gatewayCounter(
                             "handshakes_refused",
-                            "Handshakes refused because of a malformed message, a different protocol version, an invalid identity or the application's connection limit."))
+                            "Refused handshakes. Causes: malformed message, different protocol version, invalid identity, or too many connections from the application."))
             .with(gatewayCounter("handshakes_timed_out", "Connections that sent no handshake in time."))
             .with(gatewayCounter("frames_truncated", "Connections that ended in the middle of a message."))
             .with(gatewayCounter("frames_oversize", "Messages with an invalid length."))

@@ -49,7 +49,7 @@ final class SigningKeyOptions {
                 names = "--token",
                 required = true,
                 paramLabel = "FILE",
-                description = "Use a key on a PKCS#11 token. FILE is the SunPKCS11 provider configuration"
+                description = "Sign with a key on a PKCS#11 token. FILE configures Java's SunPKCS11 provider"
                         + " (bin/craton writes java-pkcs11.conf).")
         private Path configuration = Path.of("");
 

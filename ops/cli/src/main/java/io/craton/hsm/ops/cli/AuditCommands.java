@@ -27,7 +27,8 @@ final class AuditCommands {
 
     @Command(
             name = "status",
-            description = "Show the last anchored record of each node's log and any integrity problems.")
+            description =
+                    "Show how far each node's audit log is protected against changes, and any integrity problems.")
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {

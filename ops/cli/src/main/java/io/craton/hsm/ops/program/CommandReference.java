@@ -29,7 +29,7 @@ public final class CommandReference implements Callable<Integer> {
     @Option(names = "--date", required = true)
     private LocalDate date = LocalDate.EPOCH;
 
-    @Option(names = "--append", description = "Sections in roff for the end of the program's main page.")
+    @Option(names = "--append", description = "Extra sections, in roff format, to append to the main manual page.")
     private List<Path> appendices = new ArrayList<>();
 
     @Parameters(

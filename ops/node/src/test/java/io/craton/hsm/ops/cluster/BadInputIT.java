@@ -165,8 +165,8 @@ class BadInputIT {
                     RANDOM_FRAMES - fuzzer.closed,
                     fuzzer.closed,
                     bystander.signatures() - signedBefore);
-            // Every complete frame gets a reply, whatever its content.
-            assertThat(fuzzer.closed).isBetween(1, RANDOM_FRAMES - RANDOM_FRAMES / 10);
+            // Frames of unknown types are answered too. Only a violation of the protocol closes the connection.
+            assertThat(fuzzer.closed).isLessThan(RANDOM_FRAMES / 10);
         }
     }
 

@@ -132,7 +132,7 @@ public final class CertificateCommands {
         @Option(names = "--removed", description = "The node has left the cluster: revoke its latest certificate too.")
         private boolean removed;
 
-        @Option(names = "--operator", description = "NAME is an operator: the same as operator-certificate --revoke.")
+        @Option(names = "--operator", description = "Revoke the certificates of the operator NAME instead of a node.")
         private boolean operator;
 
         @Override

@@ -61,7 +61,7 @@ public final class KubernetesSecretsCommand extends FilesCommand {
     @Option(
             names = "--replicas",
             paramLabel = "N",
-            description = "1, 3, 5 or 7 (default: 3). A later run adds the missing nodes.")
+            description = "Number of nodes: 1, 3, 5 or 7 (default: 3). To add nodes, repeat with a higher number.")
     private @Nullable Integer replicas;
 
     @Option(names = "--cluster-domain", paramLabel = "DOMAIN", description = "Default: cluster.local.")

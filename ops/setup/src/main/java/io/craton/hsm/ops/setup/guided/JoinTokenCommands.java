@@ -99,7 +99,7 @@ public final class JoinTokenCommands {
             name = "revoke",
             description = "Revoke a token, and the certificate of a machine that has not finished joining with it.")
     static final class Revoke extends GuidedCommand {
-        @Parameters(paramLabel = "ID", description = "The token's ID, as in the list.")
+        @Parameters(paramLabel = "ID", description = "The token's ID, as shown by 'craton-hsm join-token list'.")
         private String id = "";
 
         @Override
