@@ -67,4 +67,7 @@ stage_units() {
 stage_shared_files() {
     stage_manual_page "$sources/craton-hsm.8" "$1/man"
     install -D -m 644 "$sources/completion.bash" "$1/bash-completion/completions/craton-hsm"
+    # Messages and help texts refer to these pages.
+    mkdir -p "$1/doc/craton-hsm-node"
+    (cd "$repo" && find docs -name '*.md' -exec cp --parents -t "$1/doc/craton-hsm-node" {} +)
 }

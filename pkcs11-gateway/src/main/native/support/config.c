@@ -13,8 +13,10 @@
 
 #define USER_FILE "/.config/craton-hsm/client.conf"
 #define MAX_LINE 1024
+#define MAX_SETTING 24
 
 static const char SYSTEM_FILE[] = "/etc/craton-hsm/client.conf";
+static const char UNKNOWN_SETTING[] = "unknown setting";
 
 static char *trim(char *text) {
     while (isspace((unsigned char)*text)) {
@@ -131,7 +133,7 @@ static const char *set(struct ch_config *config, const char *key, const char *va
     if (strcmp(key, "tls_private_key") == 0) {
         return set_file(config, config->tls_private_key, value);
     }
-    return "unknown key";
+    return UNKNOWN_SETTING;
 }
 
 static const char *accept_line(struct ch_config *config, char *line) {
@@ -151,6 +153,12 @@ static const char *accept_line(struct ch_config *config, char *line) {
     return set(config, trim(key), trim(equals + 1));
 }
 
+/* Other text is never printed: it could be a PIN or a part of a key that is in the wrong file. */
+static bool looks_like_a_setting(const char *key) {
+    size_t length = strlen(key);
+    return length > 0 && length <= MAX_SETTING && strspn(key, "abcdefghijklmnopqrstuvwxyz_-") == length;
+}
+
 static bool read_file(struct ch_config *config, const char *path, FILE *file) {
     char line[MAX_LINE];
     unsigned line_number = 0;
@@ -158,6 +166,11 @@ static bool read_file(struct ch_config *config, const char *path, FILE *file) {
         line_number++;
         bool whole = strchr(line, '\n') != NULL || feof(file);
         const char *problem = whole ? accept_line(config, line) : "line too long";
+        /* accept_line has cut the line off after the key. */
+        if (problem == UNKNOWN_SETTING && looks_like_a_setting(trim(line))) {
+            fprintf(stderr, "craton-hsm: %s:%u: %s '%s'\n", path, line_number, problem, trim(line));
+            return false;
+        }
         if (problem != NULL) {
             fprintf(stderr, "craton-hsm: %s:%u: %s\n", path, line_number, problem);
             return false;

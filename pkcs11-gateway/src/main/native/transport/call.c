@@ -265,13 +265,13 @@ static CK_RV prepare_retry(struct ch_attempt *attempt, enum verdict verdict) {
         return attempt->no_majority; /* every node has been tried, so waiting would not help */
     }
     if (attempt->closed >= MAX_CLOSED) {
-        ch_log(&library->config, "giving up on a call of type %u: %u connections were closed without a reply", attempt->call->type, attempt->closed);
+        ch_log(&library->config, "giving up on a call: %u connections were closed without a reply", attempt->closed);
         return CKR_DEVICE_ERROR;
     }
     bool none_reached = attempt->unreachable >= ch_gateways_count(library);
     uint64_t next = ch_now() + (verdict == AGAIN ? 0 : attempt->pause);
     if (next + (none_reached ? attempt->cutoff : 0) >= attempt->deadline) {
-        ch_log(&library->config, "no gateway answered a call of type %u in time", attempt->call->type);
+        ch_log(&library->config, "no gateway answered in time");
         if (none_reached && attempt->effort != CH_BRIEF) {
             atomic_store(&library->outage, true);
         }

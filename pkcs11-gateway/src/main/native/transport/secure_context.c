@@ -174,6 +174,17 @@ static const char *load(SSL_CTX *settings, const struct ch_config *config) {
     return SSL_CTX_use_PrivateKey_file(settings, config->tls_private_key, SSL_FILETYPE_PEM) == 1 ? NULL : config->tls_private_key;
 }
 
+/* If a file cannot be opened, the first error has errno, and the last one says only "system lib". */
+static void log_failure(const struct ch_config *config, const char *path) {
+    unsigned long first = ERR_peek_error();
+    if (ERR_SYSTEM_ERROR(first)) {
+        ch_log(config, "%s: %s", path, strerror(ERR_GET_REASON(first)));
+        return;
+    }
+    const char *reason = ERR_reason_error_string(ERR_peek_last_error());
+    ch_log(config, "%s cannot be used: %s", path, reason == NULL ? "unknown reason" : reason);
+}
+
 static SSL_CTX *read_files(struct ch_secure_context *context) {
     ERR_clear_error();
     SSL_CTX *settings = SSL_CTX_new_ex(context->crypto, NULL, TLS_client_method());
@@ -185,8 +196,7 @@ static SSL_CTX *read_files(struct ch_secure_context *context) {
         bad = load(settings, context->config);
     }
     if (bad != NULL) {
-        const char *reason = ERR_reason_error_string(ERR_peek_last_error());
-        ch_log(context->config, "%s cannot be used: %s", bad, reason == NULL ? "unknown reason" : reason);
+        log_failure(context->config, bad);
         SSL_CTX_free(settings);
         return NULL;
     }

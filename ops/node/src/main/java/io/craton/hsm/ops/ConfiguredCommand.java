@@ -17,7 +17,9 @@ abstract class ConfiguredCommand implements Callable<Integer> {
             names = "--config",
             required = true,
             paramLabel = "FILE",
-            description = "The node's configuration (docs/reference/configuration.md).")
+            description =
+                    "The node's configuration (docs/reference/configuration.md). The command that the node package"
+                            + " installs uses /etc/craton-hsm/node.conf if this is left out.")
     private Path config = Path.of("");
 
     @Spec

@@ -15,7 +15,7 @@ class StatusSocketsTest {
     Path directory;
 
     @Test
-    void namesAStoppedNodeAfterItsServiceAndSaysWhatToDo() {
+    void namesAStoppedNodeAfterItsServiceAndSaysWhatToDo() throws IOException {
         assertThat(stopped().reports()).singleElement().satisfies(report -> {
             assertThat(report.name()).isEqualTo("craton-hsm-second");
             assertThat(report.state()).isEqualTo("down");

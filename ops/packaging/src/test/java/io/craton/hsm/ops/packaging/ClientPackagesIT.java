@@ -89,7 +89,7 @@ class ClientPackagesIT {
 
             system.shell("echo wrong = 1 >/etc/craton-hsm/client.conf").succeeds();
             assertThat(system.run("p11-kit", "list-modules").err())
-                    .contains("client.conf:1: unknown key", "does not match its .hmac file");
+                    .contains("client.conf:1: unknown setting 'wrong'", "does not match its .hmac file");
         }
     }
 

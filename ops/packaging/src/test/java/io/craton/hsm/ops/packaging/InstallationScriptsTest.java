@@ -58,6 +58,29 @@ class InstallationScriptsTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
+    @Test
+    void theUserOfTheNodesGetsTheDefaultConfigurationAndLittleOfRootsEnvironment() throws IOException {
+        program(
+                "bin/craton-hsm",
+                Files.readString(SOURCES.resolve("bin/craton-hsm"))
+                        .replace("PATH=/usr/sbin", "PATH=" + root + "/fake:/usr/sbin")
+                        .replace("/run/", root + "/run/"));
+        program("bin/lib/java.sh", "SERVICE_USER=root CONFIGURATION_DIRECTORY=" + root + "/etc\n");
+        program("bin/lib/aot-cache.sh", "");
+        program("etc/node.conf", "a = ${NAMED}\nb = ${?OPTIONAL}\n");
+        program("fake/setpriv", "#!/bin/sh\necho \"$*\"\nenv\n");
+
+        String variables =
+                "NAMED=1 OPTIONAL=2 CRATON_NODE_JAVA_OPTS=-Xmx2g API_KEY=hidden odd.name=hidden TMPDIR=/hidden";
+        Result started = Result.of(
+                "bash", "-c", "env " + variables + " bash \"$0\" restore --check b.zip", root + "/bin/craton-hsm");
+
+        assertThat(started.succeeds().out())
+                .contains("restore --config " + root + "/etc/node.conf --check b.zip")
+                .contains("NAMED=1", "OPTIONAL=2", "CRATON_NODE_JAVA_OPTS=-Xmx2g")
+                .doesNotContain("hidden");
+    }
+
     /** Every user can start a process of root with a command line of their choice, such as "su". */
     @Test
     void onlyTheRuntimeOfTheInstallationBlocksAnUpgrade() throws IOException {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +36,22 @@ public record Installation(
         @Nullable UserPrincipal user) implements Layout {
     public static final String SERVICE_USER = "craton-hsm";
 
+    /** An instance's directories are inside those of the default node, where these names are taken. */
+    private static final Pattern RESERVED =
+            Pattern.compile("audit|backups|ca|client.*|cluster-level|join|key|pins|raft|unfinished-setup");
+
     /** The directories of {@code craton-hsm.service}, or of {@code craton-hsm@INSTANCE.service}. */
     public static Installation system(@Nullable String instance) {
         if (instance == null) {
             return new Installation(
                     Path.of("/etc/craton-hsm"), Path.of("/var/lib/craton-hsm"), Path.of("/run/craton-hsm"), lookUp());
         }
-        if (!Node.isName(instance) || instance.equals("ca") || instance.equals("key")) {
-            throw new SetupException(
-                    "an instance name must have 1 to 32 lower-case letters, digits and hyphens, and cannot be ca or key");
+        if (!Node.isName(instance)) {
+            throw new SetupException("an instance name must have 1 to 32 lower-case letters, digits and hyphens");
+        }
+        if (RESERVED.matcher(instance).matches()) {
+            throw new SetupException("the instance name " + instance
+                    + " is reserved for the files of craton-hsm.service; choose another name");
         }
         return new Installation(
                 Path.of("/etc/craton-hsm", instance),
@@ -67,6 +75,21 @@ public record Installation(
 
     public Path statusSocket() {
         return sockets.resolve("status.sock");
+    }
+
+    /** The configuration of the PKCS#11 library. An existing one is never changed. */
+    public Path clientConf() {
+        return configuration.resolve("client.conf");
+    }
+
+    /** The line that {@link #clientConf} lacks for applications to use this node's socket, if any. */
+    public Optional<String> missingClientLine(NodeConf conf) {
+        String socket = conf.path("gateway.socket", configuration).toString();
+        Pattern line = Pattern.compile("(?m)^\\h*socket\\h*=\\h*" + Pattern.quote(socket) + "\\h*(#.*)?$");
+        return Files.isRegularFile(clientConf())
+                        && line.matcher(SafeFiles.readText(clientConf())).find()
+                ? Optional.empty()
+                : Optional.of("socket = " + socket);
     }
 
     /** The node's configuration, if it has been set up. */
@@ -119,7 +142,7 @@ public record Installation(
             // systemd creates it when the service starts, but "node --check" needs it before that.
             SafeFiles.directory(sockets, new Access(true, user));
         }
-        Path client = configuration.resolve("client.conf");
+        Path client = clientConf();
         if (!Files.exists(client)) {
             String socket = conf.path("gateway.socket", configuration).toString();
             SafeFiles.write(client, ClientFiles.gateways(List.of(socket)), Access.PUBLIC);

@@ -32,9 +32,10 @@ public final class ClientCertificateCommand extends FilesCommand {
     @SuppressWarnings("InlineFormatString") // Templates of many lines are easier to read on their own.
     private static final String ISSUED = """
             Issued a certificate for the application %s, valid until %s and for %s.
-            Copy these files from %s to the application's machine:
+            Copy these files from %s to /etc/craton-hsm on the application's machine:
               client.conf client.pem client.key ca.pem
-            Install the PKCS#11 module there and set CRATON_HSM_CONFIG to the path of client.conf.
+            Install the PKCS#11 module there, and let only the application's user read client.key.
+            To keep the files elsewhere, set CRATON_HSM_CONFIG to the path of client.conf.
             The application will connect to: %s
             """;
 

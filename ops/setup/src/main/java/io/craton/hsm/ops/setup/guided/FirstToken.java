@@ -86,7 +86,8 @@ final class FirstToken {
             byte[] random = new byte[PIN_BYTES];
             RANDOM.nextBytes(random);
             SafeFiles.directory(directory, Access.PRIVATE);
-            SafeFiles.write(file, HexFormat.of().formatHex(random) + "\n", Access.PRIVATE);
+            // No line break: programs that read a PIN from a file would take it as part of the PIN.
+            SafeFiles.write(file, HexFormat.of().formatHex(random), Access.PRIVATE);
         }
         return SafeFiles.readText(file).strip().toCharArray();
     }

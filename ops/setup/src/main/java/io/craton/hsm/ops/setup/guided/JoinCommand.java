@@ -72,6 +72,7 @@ public final class JoinCommand extends GuidedCommand {
 
     @Override
     int run(Installation installation) throws InterruptedException {
+        installation.conf().ifPresent(conf -> requireUnfinished(installation, conf));
         JoinToken parsed = JoinToken.parse(readToken());
         InetAddress address = Addresses.resolve(inviter);
         SafeFiles.directory(installation.configuration(), Access.PUBLIC);
@@ -89,8 +90,16 @@ public final class JoinCommand extends GuidedCommand {
             if (!node.start(present.isPresent())) {
                 return ExitCode.UNAVAILABLE;
             }
-            finish(installation.conf().orElseThrow(), joiner, node);
+            finish(installation, installation.conf().orElseThrow(), joiner, node);
             return ExitCode.OK;
+        }
+    }
+
+    /** Nobody should be asked for a token that cannot be used. */
+    private static void requireUnfinished(Installation installation, NodeConf conf) {
+        if (!Joiner.isUnfinished(installation)) {
+            throw new SetupException("this machine is already configured as "
+                    + conf.self().name() + " of the cluster " + conf.clusterName() + "; see \"craton-hsm status\"");
         }
     }
 
@@ -133,14 +142,15 @@ public final class JoinCommand extends GuidedCommand {
         retry().until(Retry.REMOTE, () -> joiner.install(options.name().orElse(""), host, adjustment));
     }
 
-    private void finish(NodeConf conf, Joiner joiner, LocalNode node) throws InterruptedException {
+    private void finish(Installation installation, NodeConf conf, Joiner joiner, LocalNode node)
+            throws InterruptedException {
         Member self = conf.self();
         retry().until(Retry.LOCAL, node::untilStarted);
         progress("Adding " + self.name() + " to the cluster " + conf.clusterName() + "...");
         // The listener ends with its last token, so the node itself is asked whether an earlier request succeeded.
         retry().until(Retry.REMOTE, () -> node.isMember() ? Optional.empty() : add(joiner, self));
         retry().until(Retry.LOCAL, node::untilServing);
-        print(Summary.ofJoin(conf));
+        print(Summary.ofJoin(installation, conf));
         joiner.finish();
     }
 

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 
 /** What {@code setup} and {@code join} print when they are done. */
 final class Summary {
+    private static final String DOCUMENTS = "share/doc/craton-hsm-node/docs";
+
     @SuppressWarnings("InlineFormatString") // Too long for a method.
     private static final String SETUP = """
 
@@ -18,7 +20,8 @@ final class Summary {
               Status:     sudo craton-admin status
               User PIN:   %s (token in slot 0)
               SO PIN:     %s
-
+              Guides:     %13$s
+            %14$s
             Create a key and sign with it (needs the packages craton-hsm-client and opensc):
 
               sudo pkcs11-tool --module %s \\
@@ -56,13 +59,31 @@ final class Summary {
                 installation.directory(Purpose.OPERATORS),
                 installation.secrets() + "/{cluster/ca,operators/operators,applications/applications}.key",
                 Lifetimes.OPERATOR.toDays(),
-                Lifetimes.NODE.toDays());
+                Lifetimes.NODE.toDays(),
+                documents(),
+                keptClientConf(installation, conf));
     }
 
-    static String ofJoin(NodeConf conf) {
+    /** The tarball has the documentation inside its directory, and the Debian package in /usr. */
+    private static Path documents() {
+        Path own = Path.of(System.getProperty("craton.installation", "/usr"), DOCUMENTS);
+        return Files.isDirectory(own) ? own : Path.of("/usr", DOCUMENTS);
+    }
+
+    private static String keptClientConf(Installation installation, NodeConf conf) {
+        return installation
+                .missingClientLine(conf)
+                .map(line -> "\n" + installation.clientConf()
+                        + " already existed and was not changed. For applications on this"
+                        + " machine\nto use this node, add this line before its other socket lines:\n\n  " + line
+                        + "\n")
+                .orElse("");
+    }
+
+    static String ofJoin(Installation installation, NodeConf conf) {
         int size = conf.members().size();
         return "\nNode " + conf.self().name() + " of the cluster " + conf.clusterName() + " is serving at "
-                + conf.self().host() + ".\n\n" + advice(size);
+                + conf.self().host() + ".\n" + keptClientConf(installation, conf) + "\n" + advice(size);
     }
 
     private static String advice(int size) {

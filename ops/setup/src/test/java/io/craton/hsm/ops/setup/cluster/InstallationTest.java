@@ -79,6 +79,26 @@ class InstallationTest {
     }
 
     @Test
+    void namesTheLineThatAnExistingClientConfigurationLacks() throws IOException {
+        Installation first = first();
+        NodeConf conf = first.conf().orElseThrow();
+        assertThat(first.missingClientLine(conf)).isEmpty();
+
+        String line = "socket = " + first.gatewaySocket();
+        Files.writeString(first.clientConf(), "socket = tls://192.0.2.11:7106\n# " + line + "\n");
+
+        assertThat(first.missingClientLine(conf)).contains(line);
+    }
+
+    @Test
+    void anInstanceCannotBeNamedAfterTheFilesOfTheDefaultNode() {
+        for (String name : List.of("raft", "audit", "backups", "pins", "ca", "key", "client", "clients")) {
+            assertThatThrownBy(() -> Installation.system(name)).hasMessageContaining("is reserved");
+        }
+        assertThat(Installation.system("canary").data()).hasFileName("canary");
+    }
+
+    @Test
     void anInterruptedSetupKeepsTheKeys() throws IOException {
         Installation first = first();
         byte[] key = Files.readAllBytes(file(first, "key/cluster.key"));
