@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli;
 import io.craton.hsm.ops.cli.ConnectionSettings.Key;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramVersion;
+import io.craton.hsm.ops.program.UnknownCommand;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -10,11 +11,13 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -135,7 +138,8 @@ public final class AdminCli {
      * built if none is named, or for help, version and completion.
      */
     static CommandLine commandLine(List<String> arguments) {
-        CommandLine line = new CommandLine(new AdminCli());
+        AdminCli options = new AdminCli();
+        CommandLine line = new CommandLine(options);
         boolean all = arguments.stream().anyMatch(NEED_ALL_COMMANDS::contains)
                 || COMMANDS.keySet().stream().noneMatch(arguments::contains);
         COMMANDS.forEach((name, type) -> {
@@ -146,11 +150,45 @@ public final class AdminCli {
         if (all) {
             line.addSubcommand(new CommandLine(new GenerateCompletion()).setCommandName(COMPLETION));
         }
+        line.setParameterExceptionHandler(suggestingCommands(line.getParameterExceptionHandler()));
         return line.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {
-            command.getErr().println("craton-admin: " + messageOf(failure));
+            command.getErr().println("craton-admin: " + messageOf(failure) + options.adviceOnDenial(failure));
             command.getErr().flush();
             return failure instanceof CliException refused ? refused.exitCode() : ExitCode.FAILED;
         });
+    }
+
+    private static IParameterExceptionHandler suggestingCommands(IParameterExceptionHandler standard) {
+        return (failure, arguments) -> {
+            Optional<String> message = UnknownCommand.message(failure, COMMANDS.keySet());
+            if (message.isEmpty()) {
+                return standard.handleParseException(failure, arguments);
+            }
+            CommandLine command = failure.getCommandLine();
+            command.getErr()
+                    .println("craton-admin: " + message.get() + " (see "
+                            + command.getCommandSpec().qualifiedName() + " --help)");
+            command.getErr().flush();
+            return ExitCode.USAGE;
+        };
+    }
+
+    /** If the operator lacks a permission, says which credentials were used and how to use others. */
+    String adviceOnDenial(Exception failure) {
+        if (!(failure instanceof CliException refused && refused.hasKind("not-allowed"))) {
+            return "";
+        }
+        try {
+            String used = connection()
+                    .key()
+                    .map(key -> "the certificate " + key.certificate())
+                    .orElse("the sign-in saved in " + savedSignIn().file());
+            return PlainText.of(
+                    " You used " + used + ". To act as another operator, add --certificate FILE --private-key FILE.");
+        } catch (CliException e) {
+            // The settings file has changed since the request.
+            return "";
+        }
     }
 
     /** Includes the exception class, except for a {@link CliException}. */

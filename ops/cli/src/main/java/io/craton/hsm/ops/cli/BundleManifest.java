@@ -43,6 +43,21 @@ final class BundleManifest {
         return members;
     }
 
+    /** The API does not report the addresses of other nodes, so the user has to fill them in. */
+    private List<String> adviceOnMembers(Set<String> members) {
+        String names = String.join(", ", members);
+        if (results.stream().anyMatch(result -> result.node().isEmpty())) {
+            return List.of("Members not reached: " + names + ". Check that --endpoint lists all nodes.");
+        }
+        List<String> endpoints = new ArrayList<>();
+        results.forEach(result -> endpoints.add(result.endpoint()));
+        members.forEach(member -> endpoints.add("https://HOST-OF-" + member + ":7103"));
+        return List.of(
+                "Members not asked, because your endpoints do not include them: " + names + ".",
+                "Fill in their addresses in this command, run it, and create a new bundle:",
+                "  craton-admin login --endpoint " + String.join(",", endpoints));
+    }
+
     /** A line for each endpoint and each gap, and advice on how to fill the gaps. */
     String summary() {
         List<String> lines = new ArrayList<>();
@@ -54,8 +69,7 @@ final class BundleManifest {
         }
         Set<String> members = membersNotReached();
         if (!members.isEmpty()) {
-            lines.add(
-                    "Members not reached: " + String.join(", ", members) + ". Check that --endpoint lists all nodes.");
+            lines.addAll(adviceOnMembers(members));
         }
         if (results.stream().anyMatch(result -> result.node().isEmpty())) {
             lines.add("For a node that does not answer, also save its log: journalctl -u craton-hsm, or kubectl logs.");

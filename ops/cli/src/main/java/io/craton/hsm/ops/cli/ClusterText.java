@@ -31,9 +31,13 @@ final class ClusterText {
 
     private static String heading(JsonNode cluster) {
         JsonNode tolerance = cluster.path("failureTolerance");
+        boolean quorum = tolerance.path("quorum").asBoolean();
+        String words = quorum && tolerance.path("nodes").asInt() == 0
+                ? "but cannot tolerate a node failure"
+                : tolerance.path("words").asText();
         return PlainText.of("Cluster " + cluster.path("name").asText() + ": "
-                        + (tolerance.path("quorum").asBoolean() ? "quorum, " : "NO QUORUM, ")
-                        + tolerance.path("words").asText() + ". Answered by "
+                        + (quorum ? "quorum, " : "NO QUORUM, ")
+                        + words + ". Answered by "
                         + cluster.path("answeredBy").asText() + ". Feature level "
                         + cluster.path("level").asText() + ".")
                 + System.lineSeparator();

@@ -107,6 +107,15 @@ record ConnectionSettings(List<String> endpoints, Path authorities, Optional<Cli
         return new ConnectionSettings(endpoints, Path.of(required(values, Key.CA, file)), clientKey(values, file));
     }
 
+    /** The client certificate that a settings file names, if the file is valid. */
+    static Optional<Path> savedCertificate(Path file) {
+        try {
+            return Optional.ofNullable(read(file).get(Key.CERTIFICATE)).map(Path::of);
+        } catch (CliException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Certificate and private key must be set together. */
     private static Optional<ClientKey> clientKey(Map<Key, String> values, Path file) throws CliException {
         if (!values.containsKey(Key.CERTIFICATE) && !values.containsKey(Key.PRIVATE_KEY)) {
@@ -130,7 +139,10 @@ record ConnectionSettings(List<String> endpoints, Path authorities, Optional<Cli
                     ExitCode.USAGE,
                     key.option + " is missing: specify the option, set " + key.variable + ", or add '" + key.fileKey
                             + " = ...' to " + file
-                            + " ('craton-hsm demo env' or 'bin/craton env' prints the settings of a demo cluster)");
+                            + ". See 'craton-admin login --help'."
+                            + (key == Key.ENDPOINT
+                                    ? " On the machine where 'craton-hsm setup' ran, use 'sudo craton-admin'."
+                                    : ""));
         }
         return value;
     }

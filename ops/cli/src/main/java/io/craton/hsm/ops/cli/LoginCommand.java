@@ -5,6 +5,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.SavedSignIn.Token;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,13 @@ import picocli.CommandLine.Option;
             "  --name NAME  Password, plus a one-time code if required.",
             "  --device     OpenID Connect: enter the displayed code in a browser.",
             "  neither      Client certificate, plus a one-time code if required.",
-            "Set the endpoint, CA and certificate with options or environment variables."
+            "Set the endpoint, CA and certificate with options or environment variables.",
+            "The new sign-in replaces the saved one. To keep several, use --config FILE.",
+            "For a demo cluster, 'craton-hsm demo env' prints the settings.",
+            "",
+            "Example:",
+            "  craton-admin login --endpoint https://192.0.2.11:7103 --ca ca.pem \\",
+            "      --certificate auditor.pem --private-key auditor.key"
         })
 final class LoginCommand extends AdminCommand {
     private static final String CODE_NEEDED = "code-needed";
@@ -59,14 +66,16 @@ final class LoginCommand extends AdminCommand {
         AdminClient client = new AdminClient(settings, Optional.empty());
         try {
             JsonNode cluster = client.call(AdminOperation.CLUSTER_SHOW);
+            JsonNode operator = client.call(AdminOperation.SIGN_IN_SHOW);
+            String replaced = replaced(settings);
             if (options().savedSignIn().read().filter(Token::withCertificate).isPresent()) {
                 options().savedSignIn().delete();
             }
             settings.save(options().configFile());
             return done(
                     cluster,
-                    "Signed in to " + cluster.path("name").asText() + ". Settings saved in "
-                            + options().configFile() + ".");
+                    "Signed in to " + cluster.path("name").asText() + " as " + describe(operator)
+                            + ". Settings saved in " + options().configFile() + "." + replaced);
         } catch (CliException e) {
             if (!e.hasKind(CODE_NEEDED)) {
                 throw e;
@@ -93,6 +102,7 @@ final class LoginCommand extends AdminCommand {
 
     /** Saves the sign-in token and the connection settings. */
     private int save(ConnectionSettings settings, JsonNode signIn) throws IOException {
+        String replaced = replaced(settings);
         options()
                 .savedSignIn()
                 .write(new Token(signIn.path("token").asText(), settings.key().isPresent()));
@@ -100,9 +110,23 @@ final class LoginCommand extends AdminCommand {
         JsonNode operator = signIn.path("operator");
         return done(
                 operator,
-                "Signed in as " + operator.path("provider").asText() + ":"
-                        + operator.path("name").asText() + ". Session saved in "
-                        + options().savedSignIn().file() + ".");
+                "Signed in as " + describe(operator) + ". Session saved in "
+                        + options().savedSignIn().file() + "." + replaced);
+    }
+
+    private static String describe(JsonNode operator) {
+        return operator.path("provider").asText() + ":" + operator.path("name").asText() + " (roles: "
+                + ClusterText.joined(operator.path("roles")) + ")";
+    }
+
+    /** A notice if saving {@code settings} replaces another certificate; otherwise empty. */
+    private String replaced(ConnectionSettings settings) {
+        Optional<Path> next =
+                settings.key().map(key -> key.certificate().toAbsolutePath().normalize());
+        return ConnectionSettings.savedCertificate(options().configFile())
+                .filter(saved -> !next.equals(Optional.of(saved.toAbsolutePath().normalize())))
+                .map(saved -> " This replaces the sign-in with " + saved + ". To keep several, use --config FILE.")
+                .orElse("");
     }
 
     /** @param kind the field of the API's provider list to take the default from */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.StringJoiner;
+import java.util.UUID;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -62,7 +63,7 @@ final class ObjectCommands {
     @Command(name = "list", description = "List the objects of a token.")
     static final class List extends AdminCommand {
         @Mixin
-        private TokenLogin login = new TokenLogin();
+        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
 
         @Mixin
         private Paging paging = new Paging();
@@ -81,7 +82,7 @@ final class ObjectCommands {
     @Command(name = "search", description = "List the objects that match all given filters.")
     static final class Search extends AdminCommand {
         @Mixin
-        private TokenLogin login = new TokenLogin();
+        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
 
         @Mixin
         private Paging paging = new Paging();
@@ -131,7 +132,7 @@ final class ObjectCommands {
     @Command(name = "show", description = "Show the attributes of an object, except sensitive values.")
     static final class Show extends AdminCommand {
         @Mixin
-        private TokenLogin login = new TokenLogin();
+        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
 
         @Parameters(paramLabel = "OBJECT", description = "Object handle, as shown by 'object list'.")
         private String object = "";
@@ -155,7 +156,13 @@ final class ObjectCommands {
         }
     }
 
-    @Command(name = "generate", description = "Generate a key or key pair (private, sensitive, not extractable).")
+    @Command(
+            name = "generate",
+            description = {
+                "Generate a key or key pair (private, sensitive, not extractable).",
+                "",
+                "Example: craton-admin object generate --slot 0 --type ec --label signing"
+            })
     static final class Generate extends AdminCommand {
         @Mixin
         private TokenLogin login = new TokenLogin();
@@ -170,7 +177,10 @@ final class ObjectCommands {
         @Option(names = "--label", required = true, paramLabel = "TEXT", description = "Key label.")
         private String label = "";
 
-        @Option(names = "--id", paramLabel = "HEX", description = "Object ID (CKA_ID).")
+        @Option(
+                names = "--id",
+                paramLabel = "HEX",
+                description = "Object ID (CKA_ID; default: random for a key pair, none for a secret key).")
         private @Nullable String id;
 
         @Option(
@@ -192,9 +202,10 @@ final class ObjectCommands {
 
         private int generate(AdminClient client, String session) throws CliException {
             progress("Generating...");
+            String keyId = id == null ? defaultId(type) : id;
             try (RequestBody body = new RequestBody().put("type", type).put("label", label)) {
-                if (id != null) {
-                    body.put("id", id);
+                if (keyId != null) {
+                    body.put("id", keyId);
                 }
                 if (bits != null) {
                     body.put("bits", bits);
@@ -203,14 +214,31 @@ final class ObjectCommands {
                     body.put("curve", curve);
                 }
                 JsonNode made = client.send(AdminOperation.KEY_GENERATE, body, session);
-                return done(
-                        made,
-                        "Generated key " + made.path("key").asText()
-                                + (made.has("publicKey")
-                                        ? ", public key "
-                                                + made.path("publicKey").asText()
-                                        : ""));
+                return done(made, created(made, keyId));
+            } catch (CliException e) {
+                if (e.exitCode() == ExitCode.APPROVAL_PENDING && id == null && keyId != null) {
+                    // An approval is valid only for an identical request.
+                    throw new CliException(
+                            e.exitCode(), e.getMessage() + " When you repeat the command, add --id " + keyId + ".");
+                }
+                throw e;
             }
+        }
+
+        /** Programs match the two keys of a pair by their ID. It has to be unique, but is not secret. */
+        static @Nullable String defaultId(String type) {
+            return type.equals("rsa") || type.equals("ec")
+                    ? UUID.randomUUID().toString().replace("-", "")
+                    : null;
+        }
+
+        static String created(JsonNode made, @Nullable String keyId) {
+            String key = "key (object " + made.path("key").asText() + ")";
+            return (made.has("publicKey")
+                            ? "Created private " + key + " and public key (object "
+                                    + made.path("publicKey").asText() + ")"
+                            : "Created secret " + key)
+                    + (keyId == null ? "." : " with ID " + keyId + ".");
         }
     }
 
@@ -219,7 +247,7 @@ final class ObjectCommands {
             description = "Destroy an object permanently. When the command returns, no node can use the object.")
     static final class Destroy extends AdminCommand {
         @Mixin
-        private TokenLogin login = new TokenLogin();
+        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
 
         @Parameters(paramLabel = "OBJECT", description = "Object handle, as shown by 'object list'.")
         private String object = "";

@@ -111,8 +111,8 @@ final class TokenCommands {
         @Option(
                 names = "--pin",
                 required = true,
-                paramLabel = "PIN",
-                description = "PIN to unlock: user or security-officer.")
+                paramLabel = "user|security-officer",
+                description = "Which PIN to unlock: 'user' or 'security-officer'.")
         private String pin = "";
 
         @Override

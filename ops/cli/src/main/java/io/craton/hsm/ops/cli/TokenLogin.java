@@ -7,21 +7,33 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select a token and its PIN. Opens a token session for the duration of one command. */
-final class TokenLogin {
+class TokenLogin {
     @Option(names = "--slot", required = true, paramLabel = "N", description = "Slot number.")
     private int slot;
 
     @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
     private @Nullable String pinFile;
 
-    @Option(names = "--public", description = "Do not log in; access public objects only.")
-    private boolean withoutPin;
+    /** For commands that can also work on public objects, without the PIN. */
+    static final class OrPublic extends TokenLogin {
+        @Option(names = "--public", description = "Do not log in; access public objects only.")
+        private boolean withoutPin;
+
+        @Override
+        boolean needsPin() {
+            return !withoutPin;
+        }
+    }
 
     /** An action that runs in a token session. */
     @FunctionalInterface
     interface Work {
         /** @param session the ID of the token session */
         int within(AdminClient client, String session) throws CliException;
+    }
+
+    boolean needsPin() {
+        return true;
     }
 
     /** Opens a session, runs the action and closes the session. */
@@ -44,7 +56,7 @@ final class TokenLogin {
 
     private String open(AdminClient client) throws CliException {
         try (RequestBody body = new RequestBody()) {
-            if (!withoutPin) {
+            if (needsPin()) {
                 char[] pin = SecretSource.read(pinFile, "User PIN");
                 body.secret("pin", pin);
                 Arrays.fill(pin, '\0');

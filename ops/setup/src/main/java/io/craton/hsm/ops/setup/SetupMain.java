@@ -5,6 +5,7 @@ import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.cli.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramVersion;
+import io.craton.hsm.ops.program.UnknownCommand;
 import io.craton.hsm.ops.setup.commands.CaCommands;
 import io.craton.hsm.ops.setup.commands.CertificateCommands;
 import io.craton.hsm.ops.setup.commands.ClientCertificateCommand;
@@ -19,6 +20,7 @@ import io.craton.hsm.ops.setup.guided.JoinTokenCommands;
 import io.craton.hsm.ops.setup.guided.SetupCommand;
 import io.craton.hsm.ops.setup.kubernetes.PodCommand;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -33,6 +35,10 @@ import picocli.CommandLine.ScopeType;
         scope = ScopeType.INHERIT,
         description = "Creates and extends a Craton HSM cluster.")
 public final class SetupMain {
+    /** The commands that the script craton-hsm does not pass to this program. */
+    private static final List<String> LAUNCHER_COMMANDS =
+            List.of("status", "node", "demo", "recover", "restore", "train");
+
     private SetupMain() {}
 
     /** The commands by name, in the order shown in the help. */
@@ -74,8 +80,9 @@ public final class SetupMain {
 
     private static int report(Exception failure, CommandLine command) {
         String message = switch (failure) {
-            case ParameterException _ ->
-                failure.getMessage() + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
+            case ParameterException invalid ->
+                UnknownCommand.message(invalid, LAUNCHER_COMMANDS).orElse(String.valueOf(failure.getMessage()))
+                        + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
             case SetupException _, TlsFilesException _, ConfigException _, CliException _ ->
                 String.valueOf(failure.getMessage());
             default -> failure.toString();
