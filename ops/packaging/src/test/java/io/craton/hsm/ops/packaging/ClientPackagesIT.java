@@ -118,7 +118,7 @@ class ClientPackagesIT {
                     eval "$(ssh-agent)"
                     cp $module /opt
                     ssh-add -s /opt/libcraton_hsm.so || echo refused elsewhere
-                    ssh-add -s $module
+                    ssh-add -s $module 2>&1
                     ssh-add -L >key.pub
                     ssh-add -T key.pub
                     """.formatted(MODULE));
