@@ -9,7 +9,6 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -125,11 +124,11 @@ class ClusterOperationsTest {
     void operationsTakeTheirPermissionAndNoOtherBean() {
         assertThatThrownBy(() -> as(Role.VIEWER).drain("n1", true))
                 .isInstanceOf(SecurityException.class)
-                .hasMessageContaining(Permission.OPERATE_NODES.meaning());
+                .hasMessageContaining("requires the role operator or cluster-admin");
         assertAudited("node.drain", "NOT_ALLOWED");
         assertThatThrownBy(() -> as(Role.OPERATOR).removeNode("n2", true))
                 .isInstanceOf(SecurityException.class)
-                .hasMessageContaining(Permission.CHANGE_MEMBERSHIP.meaning());
+                .hasMessageContaining("requires the role cluster-admin");
 
         MBeanServer server = server(Role.CLUSTER_ADMIN);
         Object[] arguments = {"n1", true};
