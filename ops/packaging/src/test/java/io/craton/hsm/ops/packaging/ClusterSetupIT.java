@@ -130,9 +130,12 @@ class ClusterSetupIT {
     }
 
     private static void joinWithApproval(RootFileSystem first, RootFileSystem third, String token) {
-        String request = find(
-                "approval approve (\\w+)",
-                join(third, token, "--timeout", "5").fails(1).err());
+        // The first node has just been restarted, and may have no leader yet.
+        String waiting = await().atMost(Result.DEADLINE)
+                .until(
+                        () -> join(third, token, "--timeout", "5").fails(1).err(),
+                        err -> err.contains("needs approval"));
+        String request = find("approval approve (\\w+)", waiting);
         third.shell("test ! -e /etc/craton-hsm/key/cluster.key").succeeds();
 
         String bob = "/etc/craton-hsm/ca/operators/bob";
