@@ -35,7 +35,9 @@ public enum Feature {
     /** Tokens are notified when an application ends, not only when it leaves a node. */
     ENDED_APPLICATIONS(4),
     /** Operators can unlock PINs and destroy tokens whose PINs are lost. */
-    TOKEN_RECOVERY(4);
+    TOKEN_RECOVERY(4),
+    /** Changes of session objects are answered with a receipt before they are committed. */
+    SESSION_RECEIPTS(5);
 
     private final int level;
 
