@@ -15,6 +15,7 @@ import java.util.Optional;
  *     empty if the caller never reuses a number
  * @param retry set if the result is that of an earlier attempt
  * @param rules set if a key rule rejected the call
+ * @param receipts whether a change may be answered with a receipt, and that receipt
  */
 public record Call(
         ApplicationId application,
@@ -24,7 +25,8 @@ public record Call(
         long moves,
         Optional<Octets> content,
         RetryMark retry,
-        RuleMark rules) {
+        RuleMark rules,
+        ReceiptMark receipts) {
     public Call {
         if (sequence < 1 || oldestUnanswered < 0 || oldestUnanswered > sequence || moves < 0) {
             throw new IllegalArgumentException(
@@ -32,7 +34,7 @@ public record Call(
         }
     }
 
-    /** A call that no rule has rejected yet. */
+    /** A call that no rule has rejected yet, and that does not accept a receipt yet. */
     public Call(
             ApplicationId application,
             long sequence,
@@ -41,7 +43,16 @@ public record Call(
             long moves,
             Optional<Octets> content,
             RetryMark retry) {
-        this(application, sequence, oldestUnanswered, deadlineNanos, moves, content, retry, new RuleMark());
+        this(
+                application,
+                sequence,
+                oldestUnanswered,
+                deadlineNanos,
+                moves,
+                content,
+                retry,
+                new RuleMark(),
+                new ReceiptMark());
     }
 
     /** A call whose number the caller never reuses. */

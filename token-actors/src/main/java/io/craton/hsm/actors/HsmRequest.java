@@ -12,6 +12,9 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.session.CommittedVersion;
+import io.craton.hsm.core.session.Receipt;
+import io.craton.hsm.core.session.SessionLimits;
 import java.util.List;
 
 /**
@@ -136,6 +139,15 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
             wanted.close();
         }
     }
+
+    /**
+     * Restores the changes that an earlier node acknowledged but did not commit. Returns the receipts that the client
+     * may drop, for each session named. Forged and void receipts are ignored. Idempotent.
+     *
+     * @param receipts at most {@link SessionLimits#MAX_PRESENTED_RECEIPTS}; of each session, none that is older than
+     *     one presented before
+     */
+    record PresentReceipts(List<Receipt> receipts) implements HsmRequest<List<CommittedVersion>> {}
 
     // Key management
 

@@ -10,5 +10,11 @@ public final class SessionLimits {
     /** Results kept for retries. A session has far fewer requests in flight. */
     public static final int MAX_RESULTS = 128;
 
+    /** A larger change is answered after its commit. */
+    public static final int MAX_RECEIPT_BYTES = 16 * 1024;
+
+    /** Receipts in one request. A client that has more sends several requests. */
+    public static final int MAX_PRESENTED_RECEIPTS = 4_096;
+
     private SessionLimits() {}
 }

@@ -76,6 +76,7 @@ public final class AuditedHsm extends ForwardingHsm {
                     HsmRequest.Digest _,
                     HsmRequest.GenerateRandom _,
                     HsmRequest.UpdateOperation _,
+                    HsmRequest.PresentReceipts _,
                     HsmRequest.CancelOperation _ -> next.ask(call, request);
 
             case HsmRequest.InitToken r -> change(call, r, onToken("InitToken", r.slot()));

@@ -68,6 +68,7 @@ class AuditedHsmTest {
             HsmRequest.Digest.class,
             HsmRequest.GenerateRandom.class,
             HsmRequest.UpdateOperation.class,
+            HsmRequest.PresentReceipts.class,
             HsmRequest.CancelOperation.class);
 
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
