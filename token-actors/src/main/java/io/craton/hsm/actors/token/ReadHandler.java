@@ -4,6 +4,7 @@ import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.TokenState;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -16,6 +17,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * Owned by the token actor; not thread-safe.
  */
 final class ReadHandler {
+    private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
+
     private final ActorContext<TokenMessage> context;
     private final Consensus consensus;
     private final int group;
@@ -111,6 +114,21 @@ final class ReadHandler {
         context.pipeToSelf(
                 consensus.confirmLeadership(group, term),
                 (_, failure) -> new TokenMessage.Internal.Continue(failure == null ? action : _ -> {}));
+    }
+
+    /**
+     * Like {@link #whileLeading}, but repeats a failed check until the actor stops. A check can also fail by a timeout,
+     * and an action that releases something, such as a turn to check a PIN, must not be lost then.
+     */
+    void onceLeading(Consumer<TokenState> action) {
+        context.pipeToSelf(
+                consensus.confirmLeadership(group, term),
+                (_, failure) -> new TokenMessage.Internal.Continue(failure == null ? action : _ -> checkLater(action)));
+    }
+
+    private void checkLater(Consumer<TokenState> action) {
+        var _ = context.scheduleOnce(
+                CHECK_AGAIN, context.getSelf(), new TokenMessage.Internal.Continue(_ -> onceLeading(action)));
     }
 
     /**

@@ -324,7 +324,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             decisions.add(new Decided(decision, revoked));
         }
         if (events.isEmpty()) {
-            reads.whileLeading(now -> complete(batch, decisions, now));
+            reads.onceLeading(now -> complete(batch, decisions, now));
             return Effect().none();
         }
         return Effect().persist(events).thenRun(now -> {

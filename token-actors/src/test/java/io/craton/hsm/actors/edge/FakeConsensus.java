@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.serialization.Serialization;
@@ -33,6 +34,7 @@ public final class FakeConsensus {
     private final Set<String> deluded = new HashSet<>();
     private Optional<String> leader = Optional.empty();
     private long term;
+    private int checksToFail;
     private final Map<String, Integer> vainForgets = new HashMap<>();
 
     FakeConsensus(List<String> nodes) {
@@ -82,6 +84,11 @@ public final class FakeConsensus {
 
     private void tellLost(String node) {
         view(node).listeners.forEach(listener -> GROUPS.forEach(listener::leadershipLost));
+    }
+
+    /** Makes the next leadership checks time out, although the leader stays. */
+    synchronized void failChecks(int count) {
+        checksToFail = count;
     }
 
     /** The node hears of no leader any more. */
@@ -181,6 +188,10 @@ public final class FakeConsensus {
         @Override
         public CompletionStage<Void> confirmLeadership(int group, long asked) {
             synchronized (FakeConsensus.this) {
+                if (checksToFail > 0) {
+                    checksToFail--;
+                    return CompletableFuture.failedStage(new TimeoutException());
+                }
                 return leads(node) && asked == term
                         ? CompletableFuture.completedStage(null)
                         : CompletableFuture.failedStage(new IllegalStateException("deposed"));

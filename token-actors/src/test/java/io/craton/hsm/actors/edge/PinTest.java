@@ -57,6 +57,18 @@ class PinTest {
     }
 
     @Test
+    void aLeadershipCheckThatTimesOutDoesNotBlockThePin() {
+        application.initToken(slot);
+        SessionHandle readOnly = application.openReadOnly(slot);
+
+        cluster.consensus().failChecks(3);
+        assertRefused(application.login(readOnly, Role.SECURITY_OFFICER, SO_PIN), Fault.SESSION_READ_ONLY_EXISTS);
+
+        application.close(readOnly);
+        done(application.login(application.open(slot), Role.SECURITY_OFFICER, SO_PIN));
+    }
+
+    @Test
     void keepsTheRulesOfRolesAndChangesAPinOnlyForTheOldOne() {
         application.initToken(slot);
         SessionHandle session = application.open(slot);
