@@ -17,6 +17,7 @@
  *   late=N          delays every Nth request
  *   named=1         advertises the gateways currently listed in the file SOCKET.named, one per line
  *   approved=1      reports approved mode
+ *   absent=1        slot 0 reports that its token is not present
  *   closes=TYPE     closes the connection on every request of this type
  */
 #include <errno.h>
@@ -63,7 +64,7 @@ static struct parts operations[MAX_OPERATIONS];
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static FILE *notes;
 static atomic_uint requests;
-static unsigned silent, drop_at, retry, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, closes;
+static unsigned silent, drop_at, retry, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
 static char named_path[160];
 static atomic_bool user_pin_set;
 static char blank_label[33];
@@ -274,6 +275,9 @@ static CK_RV answer_slots(struct exchange *x) {
         ch_get_token_info_request(&x->in, &request);
         if (request.slot > 1) {
             return CKR_SLOT_ID_INVALID;
+        }
+        if (absent && request.slot == 0) {
+            return CKR_TOKEN_NOT_PRESENT;
         }
         struct ch_token_info_reply reply = {.token = slot_entry(request.slot)};
         ch_put_token_info_reply(&x->body, &reply);
@@ -730,7 +734,7 @@ static void option(const char *text_of) {
         {"silent=", &silent}, {"drop=", &drop_at}, {"retry=", &retry},
         {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
-        {"approved=", &approved}, {"closes=", &closes},
+        {"approved=", &approved}, {"absent=", &absent}, {"closes=", &closes},
     };
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         size_t length = strlen(names[i].name);

@@ -168,17 +168,22 @@ struct choice {
     CK_SLOT_ID slot;
 };
 
-/* Selects the token with this label, or else the first slot that can be initialised. */
+/*
+ * Selects the token with this label, or else the first slot that can be initialised. A slot that does not answer may
+ * hold the token, so no other slot is chosen automatically then.
+ */
 static struct choice choose(CK_FUNCTION_LIST *functions, const struct arguments *arguments) {
     CK_SLOT_ID slots[MAX_SLOTS];
     CK_ULONG count = MAX_SLOTS;
     CK_UTF8CHAR label[32];
+    CK_ULONG silent = 0;
     struct choice choice = {0};
     pad_label(arguments->label, label);
-    check(functions->C_GetSlotList(CK_TRUE, slots, &count), "C_GetSlotList");
+    check(functions->C_GetSlotList(CK_FALSE, slots, &count), "C_GetSlotList");
     for (CK_ULONG i = 0; i < count; i++) {
         CK_TOKEN_INFO info;
         if (functions->C_GetTokenInfo(slots[i], &info) != CKR_OK) {
+            silent++;
             continue;
         }
         bool initialized = (info.flags & CKF_TOKEN_INITIALIZED) != 0;
@@ -194,8 +199,14 @@ static struct choice choose(CK_FUNCTION_LIST *functions, const struct arguments 
             choice = (struct choice){.found = true, .slot = slots[i]};
         }
     }
+    if (silent == count) {
+        stop("no token is present: are the nodes running?");
+    }
+    if (silent > 0 && !(arguments->has_slot && choice.found)) {
+        stop("%lu of %lu slots did not answer, and may hold this token already; nothing was changed", silent, count);
+    }
     if (!choice.found) {
-        stop(count == 0 ? "no token is present: are the nodes running?" : "no slot is free");
+        stop("no slot is free");
     }
     return choice;
 }

@@ -27,12 +27,18 @@ final class CratonTokenTest {
 
     @BeforeEach
     void startGateway() throws Exception {
+        startGateway("absent=0");
+    }
+
+    private void startGateway(String option) throws Exception {
         Path socket = directory.resolve("node.sock");
+        Files.deleteIfExists(socket);
         gateway = new ProcessBuilder(
                         NativeTests.built("fake_gateway").toString(),
                         socket.toString(),
                         directory.resolve("notes").toString(),
-                        "blank=1")
+                        "blank=1",
+                        option)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("gateway.out").toFile())
                 .start();
@@ -63,6 +69,17 @@ final class CratonTokenTest {
         Outcome outcome = init("fresh", "--slot", "0");
         assertThat(outcome.code()).isEqualTo(1);
         assertThat(outcome.output()).contains("slot 0 already holds a token with another label");
+    }
+
+    @Test
+    void doesNotChooseASlotWhileAnotherDoesNotAnswer() throws Exception {
+        stopGateway();
+        startGateway("absent=1");
+
+        Outcome outcome = init("fresh");
+        assertThat(outcome.code()).isEqualTo(1);
+        assertThat(outcome.output()).contains("slots did not answer, and may hold this token already");
+        assertThat(init("fresh", "--slot", "1").output()).isEqualTo("token 'fresh' initialised in slot 1\n");
     }
 
     @Test
