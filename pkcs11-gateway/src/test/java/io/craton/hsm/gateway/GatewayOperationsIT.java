@@ -527,6 +527,8 @@ class GatewayOperationsIT {
     void everyReplyToASessionCarriesTheStampOfItsToken() throws IOException {
         long session = loggedIn();
         long key = aesKey(session);
+        // The node learns the stamp with its lease, which it requests at the first use of a key.
+        client.get(new Request.KeyFacts(session, key), Reply.KeyFacts.class);
         long before = client.ask(new Request.KeyFacts(session, key)).header().stamp();
         assertThat(client.ask(new Request.SeedRandom(session, DATA)).header().stamp())
                 .isEqualTo(before);
