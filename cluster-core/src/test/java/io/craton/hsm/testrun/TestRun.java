@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class TestRun {
     private static final int SLOWEST = 30;
 
+    /** How much of each class's failures the summary shows. */
+    private static final int SUMMARY_LINES = 25;
+
     /** With more integration tests than this, their nodes overload the processors. */
     private static final int CLASSES_AT_ONCE =
             Integer.getInteger("craton.test.jobs", Runtime.getRuntime().availableProcessors() + 1);
@@ -342,17 +345,16 @@ public final class TestRun {
                 one.seconds(),
                 one.test().name()));
         if (!one.result().isGood()) {
-            System.out.println(explain(one));
+            System.out.println(failures(one) + "\nOutput: " + one.test().reports());
         }
     }
 
-    private static String explain(Ended one) {
+    private static String failures(Ended one) {
         Path failures = one.test().reports().resolve(Worker.FAILURES);
         try {
-            String text = Files.exists(failures)
+            return Files.exists(failures)
                     ? Files.readString(failures)
                     : one.result().problem();
-            return text + "\nOutput: " + one.test().reports();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -368,8 +370,11 @@ public final class TestRun {
         List<Ended> bad = ended.stream().filter(one -> !one.result().isGood()).toList();
         if (!bad.isEmpty()) {
             System.out.println("\nFailed:");
-            bad.forEach(one -> System.out.println(
-                    "  " + one.test().name() + "  (" + one.test().reports() + ")"));
+            // The reasons are repeated, because a log viewer may show only the end.
+            for (Ended one : bad) {
+                System.out.println("  " + one.test().name() + "  (" + one.test().reports() + ")");
+                failures(one).strip().lines().limit(SUMMARY_LINES).forEach(line -> System.out.println("    " + line));
+            }
         }
         long passed = ended.stream().mapToLong(one -> one.result().passed()).sum();
         long failed = ended.stream().mapToLong(one -> one.result().failed()).sum();

@@ -95,6 +95,8 @@ final class WorkerProcess implements AutoCloseable {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(module.toFile()).redirectErrorStream(true);
         builder.environment().put("CRATON_NODE_JAVA_OPTS", NO_OPTIMISER);
+        // A build or a training that a test starts by accident would disturb all other tests.
+        builder.environment().put("CRATON_NO_BUILD", "1");
         return new WorkerProcess(module, builder.start());
     }
 

@@ -73,6 +73,7 @@ final class ChaosClients implements AutoCloseable {
             if (tries == 1) {
                 throw e;
             }
+            System.out.println("will try again: " + e.getMessage());
             ChaosCluster.sleep(Duration.ofSeconds(2));
             initialise(token, tries - 1);
         }

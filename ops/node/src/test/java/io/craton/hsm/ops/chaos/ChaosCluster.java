@@ -41,6 +41,8 @@ final class ChaosCluster implements AutoCloseable {
     private static final String IN_PLACE =
             "node.data-directory = data\ngateway.socket = gateway.sock\nstatus.socket = status.sock\n";
 
+    private static final int SHOWN_LOG_LINES = 6;
+
     /** The directory for node logs and client output. */
     static final Path LOGS = Path.of("target/chaos-logs");
 
@@ -84,8 +86,9 @@ final class ChaosCluster implements AutoCloseable {
                 return cluster;
             } catch (AssertionError e) {
                 cluster.keepLogs(LOGS);
+                String logged = cluster.lastLogLines();
                 cluster.close();
-                throw e;
+                throw new AssertionError(e.getMessage() + logged, e);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -109,6 +112,17 @@ final class ChaosCluster implements AutoCloseable {
         all().forEach(this::startNode);
         awaitServing();
         clients.prepare();
+    }
+
+    private String lastLogLines() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (int node : processes.keySet()) {
+            List<String> lines = Files.readAllLines(home(node).resolve("log/node.log"));
+            lines.subList(Math.max(0, lines.size() - SHOWN_LOG_LINES), lines.size())
+                    .forEach(
+                            line -> text.append("\nn").append(node).append(": ").append(line));
+        }
+        return text.toString();
     }
 
     ChaosClients clients() {
@@ -153,8 +167,6 @@ final class ChaosCluster implements AutoCloseable {
                             data.resolve("log/node.log").toFile()));
             builder.environment()
                     .putAll(Map.of(
-                            "CRATON_NO_BUILD",
-                            "1",
                             "CRATON_NODE_JAVA_OPTS",
                             flags,
                             "LD_PRELOAD",

@@ -123,7 +123,6 @@ final class NodeStart {
         ProcessBuilder builder = new ProcessBuilder(program, "node", "--config", configuration.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output().toFile());
-        builder.environment().put("CRATON_NO_BUILD", "1");
         return builder.start();
     }
 

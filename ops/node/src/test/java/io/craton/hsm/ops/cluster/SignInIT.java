@@ -340,7 +340,6 @@ class SignInIT {
                 .toList();
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().put("CRATON_NO_BUILD", "1");
         builder.environment()
                 .put("CRATON_ADMIN_CONFIG", directory.resolve("cli/admin.conf").toString());
         return builder.start();

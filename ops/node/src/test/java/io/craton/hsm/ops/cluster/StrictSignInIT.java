@@ -123,7 +123,6 @@ class StrictSignInIT {
                         directory.resolve("olga/admin.conf").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        command.environment().put("CRATON_NO_BUILD", "1");
         Process login = command.start();
         Pattern told = Pattern.compile("[?&]secret=([A-Z2-7]+)");
         String secret = Awaitility.await()

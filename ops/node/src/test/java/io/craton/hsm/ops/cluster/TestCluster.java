@@ -319,7 +319,7 @@ final class TestCluster implements AutoCloseable {
     /** Creates the files of a cluster ({@code prepare NODES}) or of one more node ({@code add HOST}); starts nothing. */
     static void changeFiles(Path home, String step, String value) {
         Shell.run(
-                Map.of("CRATON_HOME", home.toString(), "CRATON_NO_BUILD", "1"),
+                Map.of("CRATON_HOME", home.toString()),
                 Repository.resolve("bin/craton").toString(),
                 "home",
                 "--module",
@@ -606,7 +606,6 @@ final class TestCluster implements AutoCloseable {
                 builder.redirectError(ProcessBuilder.Redirect.DISCARD);
             }
             builder.environment().putAll(environment);
-            builder.environment().put("CRATON_NO_BUILD", "1");
             Process process = builder.start();
             boolean ended = process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS);
             if (!ended) {

@@ -46,7 +46,6 @@ final class Commands {
         this.home = home;
         this.program = program;
         environment.put("CRATON_HOME", home.toString());
-        environment.put("CRATON_NO_BUILD", "1");
         environment.put("CRATON_HSM_CONFIG", home.resolve("client.conf").toString());
         environment.put("PKCS11_MODULE_PATH", module().toString());
         environment.put("LC_ALL", "C.UTF-8");

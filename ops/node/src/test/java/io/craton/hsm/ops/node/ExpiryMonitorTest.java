@@ -17,7 +17,7 @@ class ExpiryMonitorTest {
     @Test
     void warnsThirtyDaysBeforeACertificateOrRevocationListExpires(@TempDir Path home) throws Exception {
         String craton = Repository.resolve("bin/craton").toString();
-        Map<String, String> environment = Map.of("CRATON_HOME", home.toString(), "CRATON_NO_BUILD", "1");
+        Map<String, String> environment = Map.of("CRATON_HOME", home.toString());
         Shell.run(environment, craton, "home", "--module", "unused", "prepare", "1");
         NodeConfiguration configuration = NodeConfiguration.load(home.resolve("n1/node.conf"));
 

@@ -54,7 +54,6 @@ class ClientPackagesIT {
                 new ProcessBuilder(Repository.resolve("bin/craton").toString());
         builder.command().addAll(List.of(arguments));
         builder.environment().put("CRATON_HOME", cluster.toString());
-        builder.environment().put("CRATON_NO_BUILD", "1");
         return Result.of(builder);
     }
 

@@ -49,7 +49,6 @@ final class Packages {
         ProcessBuilder builder =
                 new ProcessBuilder(Repository.resolve("bin/package").toString(), "--output", output.toString());
         builder.command().addAll(arguments);
-        builder.environment().put("CRATON_NO_BUILD", "1");
         return builder;
     }
 
