@@ -115,6 +115,12 @@ static const char *set(struct ch_config *config, const char *key, const char *va
     if (strcmp(key, "attempt_timeout_ms") == 0) {
         return milliseconds(value, &config->attempt_timeout_ms);
     }
+    if (strcmp(key, "spin_limit_us") == 0) {
+        unsigned long microseconds = 0;
+        const char *problem = number(value, 0, 1000, &microseconds);
+        config->spin_limit_us = (uint32_t)microseconds;
+        return problem;
+    }
     if (strcmp(key, "replay_limit_bytes") == 0) {
         unsigned long bytes = 0;
         const char *problem = number(value, 0, 64UL << 20, &bytes);
@@ -221,6 +227,7 @@ void ch_config_load(struct ch_config *config, const struct ch_config *parent) {
     config->connect_timeout_ms = 1000;
     config->call_timeout_ms = 10000;
     config->attempt_timeout_ms = 2500;
+    config->spin_limit_us = 100;
     config->replay_limit_bytes = 1U << 20;
     char own[PATH_MAX];
     const char *path = find_file(own);

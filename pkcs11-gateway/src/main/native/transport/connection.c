@@ -78,6 +78,7 @@ static bool open_socket(struct ch_library *library, struct ch_connection *connec
     }
     connection->device = made.st_dev;
     connection->inode = made.st_ino;
+    connection->spin_limit_us = is_remote ? 0 : library->config.spin_limit_us;
     atomic_store(&connection->fd, fd);
     return true;
 }
@@ -299,6 +300,9 @@ enum ch_transfer ch_connection_receive(struct ch_connection *connection, struct 
     uint64_t start = ch_now();
     if (timeout_ms != connection->timeout_ms && !set_timeout(connection, fd, timeout_ms)) {
         return CH_BROKEN;
+    }
+    if (connection->spin_limit_us > 0 && reply->size == 0) {
+        ch_spin(&connection->spin, fd, connection->spin_limit_us);
     }
     for (bool first = true;; first = false) {
         size_t wanted = frame_size(reply);

@@ -8,6 +8,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "spin.h"
 #include "wire_messages.h"
 
 /* Maximum connections per process. Further concurrent calls wait. A gateway accepts 256 in total. */
@@ -31,6 +32,8 @@ struct ch_connection {
     unsigned node; /* the index of its gateway */
     unsigned failures; /* the node's failure count when the connection was opened */
     uint32_t timeout_ms;
+    uint32_t spin_limit_us; /* 0 for a remote gateway, which never answers in time */
+    struct ch_spin spin;
     struct ch_secure_channel *secure; /* NULL for a Unix socket */
 };
 

@@ -4,6 +4,7 @@ import io.craton.hsm.gateway.AllowList.Admission;
 import io.craton.hsm.gateway.request.SlotSet;
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -18,6 +19,9 @@ sealed interface ClientConnection {
 
     /** Whether the client's process may still be running after its connections have closed. */
     boolean mayRun(long process);
+
+    /** How to poll for the client's next request, if it can come soon enough. */
+    Optional<Spin> spin();
 
     /** The client's location, for the log. */
     String origin();
@@ -35,6 +39,13 @@ sealed interface ClientConnection {
         @Override
         public boolean mayRun(long process) {
             return LocalProcess.isRunning(process);
+        }
+
+        @Override
+        public Optional<Spin> spin() {
+            return Runtime.getRuntime().availableProcessors() > 1
+                    ? Optional.of(new Spin(Channels.newInputStream(channel), System::nanoTime))
+                    : Optional.empty();
         }
 
         @Override
@@ -64,6 +75,11 @@ sealed interface ClientConnection {
         @Override
         public boolean mayRun(long process) {
             return true;
+        }
+
+        @Override
+        public Optional<Spin> spin() {
+            return Optional.empty();
         }
 
         @Override

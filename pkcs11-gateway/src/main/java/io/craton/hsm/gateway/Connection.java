@@ -112,8 +112,13 @@ final class Connection implements Runnable {
 
     private void serve(FrameReader frames, FrameSender sender) throws IOException {
         boolean open = arrived(frames) && handshake(frames, sender);
+        Optional<Spin> spin = client.spin();
         while (open && arrived(frames)) {
             open = answer(frames, sender);
+            if (open && spin.isPresent()) {
+                progress.enter(Progress.Phase.IDLE);
+                spin.get().await();
+            }
         }
     }
 
