@@ -1,61 +1,4 @@
-# Benchmarks durable writes against etcd: the journal alone, and key pairs stored on the token. Sourced by bin/bench;
-# uses its $work, $rounds, $seconds and functions.
-
-has_etcd() { command -v etcd >/dev/null && command -v wrk >/dev/null && command -v curl >/dev/null; }
-
-start_etcd() { # BYTES
-    local members="" status leader i
-    for i in 1 2 3; do members+="${members:+,}e$i=http://127.0.0.1:$((42380 + i))"; done
-    for i in 1 2 3; do
-        etcd --name "e$i" --data-dir "$work/etcd$i" --initial-cluster "$members" --initial-cluster-state new --log-level error \
-            --listen-peer-urls "http://127.0.0.1:$((42380 + i))" --initial-advertise-peer-urls "http://127.0.0.1:$((42380 + i))" \
-            --listen-client-urls "http://127.0.0.1:$((42390 + i))" --advertise-client-urls "http://127.0.0.1:$((42390 + i))" \
-            >"$work/etcd$i.log" 2>&1 &
-        etcds+=($!)
-    done
-    printf 'wrk.method = "POST"\nwrk.body = [[{"key":"a2V5","value":"%s"}]]\n' "$(head -c "$1" /dev/urandom | base64 -w0)" >"$work/put.lua"
-    for _ in $(seq 300); do
-        for i in 1 2 3; do
-            # Use the leader, so that puts need no extra hop.
-            status=$(curl -s -m 1 -X POST -d '{}' "http://127.0.0.1:$((42390 + i))/v3/maintenance/status") || continue
-            leader=$(field leader "$status")
-            [ -n "$leader" ] && [ "$leader" = "$(field member_id "$status")" ] || continue
-            etcd_leader=http://127.0.0.1:$((42390 + i))
-            return 0
-        done
-        sleep 0.1
-    done
-    echo "bin/bench: etcd failed to start" >&2
-    exit 1
-}
-
-# Extracts a JSON string field that consists of digits.
-field() { sed -n "s/.*\"$1\":\"\([0-9]*\)\".*/\1/p" <<<"$2"; } # NAME JSON
-
-# Prints puts per second, and p50 and p99 in microseconds; nothing if a put failed.
-measure_etcd() { # CONNECTIONS
-    wrk -t1 -c"$1" -d"${seconds}s" --latency -s "$work/put.lua" "$etcd_leader/v3/kv/put" |
-        awk '$1 == "50%" || $1 == "99%" { v = $2 + 0; if ($2 ~ /ms$/) v *= 1000; else if ($2 ~ /[0-9]s$/) v *= 1000000; p[$1] = v }
-             /Non-2xx|Socket errors/ { failed = 1 }
-             $1 == "Requests/sec:" && !failed { print $2, p["50%"], p["99%"] }'
-}
-
-durable() {
-    has_etcd || { echo "bin/bench: etcd-server, wrk or curl is missing" >&2; exit 1; }
-    local token=("$CRATON_MODULE" "$CRATON_TOKEN" "$CRATON_USER_PIN_FILE")
-    measure_kept "${token[@]}" generate ec token 16 $((3 * warm_up)) >/dev/null # JIT warm-up on all nodes
-    start_etcd 600
-    printf '| at once | EC key pairs/s | p50 µs | etcd puts/s | p50 µs | ratio of p50 |\n|---|---|---|---|---|---|\n'
-    for threads in 1 64; do
-        : >"$work/rows"
-        for _ in $(seq "$rounds"); do
-            ours=$(measure_kept "${token[@]}" generate ec token "$threads" "$seconds")
-            echo "$ours $(measure_etcd "$threads")" | awk 'NF == 5 { print $0, $2 / $4 }' >>"$work/rows"
-        done
-        [ -s "$work/rows" ] || { echo "bin/bench: durable failed" >&2; exit 1; }
-        printf '| %s | %.0f | %.0f | %.0f | %.0f | %.2f |\n' "$threads" "$(column 1)" "$(column 2)" "$(column 3)" "$(column 4)" "$(column 6)"
-    done
-}
+# Benchmarks the journal alone against etcd. Sourced by bin/bench; uses its $work, $rounds, $seconds and functions.
 
 # Starts io.craton.hsm.raft.replica.RaftBench, which documents its commands. Killing it also stops its nodes.
 start_raft() {
@@ -81,7 +24,8 @@ ask_raft() { # WORD...
 
 raft() {
     local beside="" load
-    ! has_etcd || beside=etcd
+    install_missing "${etcd_packages[@]}"
+    [ -n "$(missing_packages "${etcd_packages[@]}")" ] || beside=etcd
     load=$(cut -d' ' -f1-3 /proc/loadavg)
     start_raft
     ask_raft write 64 "$warm_up" # JIT warm-up; with less, the first rows are several times slower
@@ -94,12 +38,11 @@ raft() {
         for _ in $(seq "$rounds"); do
             ask_raft write "$writers" "$seconds"
             if [ -n "$beside" ]; then
-                echo "$answer $(measure_etcd "$writers")" | awk 'NF == 6 { print $0, $2 / $5, $1 / $4 }' >>"$work/rows"
+                measure_etcd "$writers" | sed "s/^/$answer /" | awk '{ print $0, $2 / $5, $1 / $4 }' >>"$work/rows"
             else
                 echo "$answer" >>"$work/rows"
             fi
         done
-        [ -s "$work/rows" ] || { echo "bin/bench: the puts into etcd failed" >&2; exit 1; }
         printf '| %s | %.0f | %.0f | %.0f |' "$writers" "$(column 1)" "$(column 2)" "$(column 3)"
         if [ -n "$beside" ]; then
             printf ' %.0f | %.0f | %.0f | %.2f | %.2f |\n' "$(column 4)" "$(column 5)" "$(column 6)" "$(column 7)" "$(column 8)"

@@ -1,5 +1,5 @@
 # Checks for the programs that the build and the tests need, and installs missing Debian packages if it has permission.
-# Sourced by bin/craton and bin/test.
+# Sourced by bin/craton, bin/test and bin/bench.
 
 # Prints a line "PACKAGE DESCRIPTION" for each of the given packages that is missing.
 missing_packages() {
@@ -28,6 +28,8 @@ missing_packages() {
             libgnutls28-dev) [ -e /usr/include/gnutls/gnutls.h ] || echo "libgnutls28-dev the headers of GnuTLS" ;;
             openssl) command -v openssl >/dev/null || echo "openssl openssl" ;;
             curl) command -v curl >/dev/null || echo "curl curl" ;;
+            etcd-server) command -v etcd >/dev/null || echo "etcd-server etcd" ;;
+            wrk) command -v wrk >/dev/null || echo "wrk wrk" ;;
             softhsm2) command -v softhsm2-util >/dev/null || echo "softhsm2 softhsm2-util" ;;
             opensc) command -v pkcs11-tool >/dev/null || echo "opensc pkcs11-tool" ;;
             gnutls-bin) command -v p11tool >/dev/null || echo "gnutls-bin p11tool" ;;

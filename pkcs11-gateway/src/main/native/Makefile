@@ -1,4 +1,4 @@
-# Builds libcraton_hsm.so and craton-token. Needs gcc, make, and the static archives of OpenSSL 3 (Debian: libssl-dev).
+# Builds libcraton_hsm.so and the tools. Needs gcc, make, and the static archives of OpenSSL 3 (Debian: libssl-dev).
 #   make -f Makefile OUT=... GENERATED=...      all | the name of a test program or library below
 # Each test builds what it needs when it runs. For another platform, set CC, and OPENSSL to a directory with its include/
 # and lib/.
@@ -10,7 +10,7 @@
 #   mechanism/  mechanism rules and parameter encoding
 #   transport/  calls with retry and failover, connections, TLS, framing
 #   support/    buffers, configuration, logging, the integrity check
-#   tool/       craton-token; not part of the library
+#   tool/       craton-token and craton-load; not part of the library
 MAKEFLAGS += -j$(shell nproc)
 SRC := $(patsubst %/,%,$(dir $(abspath $(lastword $(MAKEFILE_LIST)))))
 OUT ?= $(abspath $(SRC)/../../../target/native)
@@ -42,13 +42,16 @@ OBJECTS := $(LIBRARY:%=$(OUT)/obj/%.o)
 .SECONDARY:
 
 .PHONY: all
-all: $(OUT)/libcraton_hsm.so $(OUT)/craton-token
+all: $(OUT)/libcraton_hsm.so $(OUT)/craton-token $(OUT)/craton-load
 
 $(OUT)/libcraton_hsm.so: $(OBJECTS) $(SRC)/exports.map
 	$(CC) $(LDFLAGS) -o $@ $(OBJECTS) $(TLS) -ldl
 
-$(OUT)/craton-token: $(OUT)/obj/tool/craton_token.o
-	$(CC) -pie -Wl,-z,relro -Wl,-z,now -o $@ $< -ldl
+$(OUT)/craton-token: $(OUT)/obj/tool/craton_token.o $(OUT)/obj/tool/tool.o
+	$(CC) -pie -Wl,-z,relro -Wl,-z,now -o $@ $^ -ldl
+
+$(OUT)/craton-load: $(addprefix $(OUT)/obj/tool/,craton_load.o workloads.o tool.o)
+	$(CC) -pie -Wl,-z,relro -Wl,-z,now -o $@ $^ -ldl -lpthread -lm
 
 $(OUT)/obj/%.o: $(SRC)/%.c $(SRC)/Makefile
 	@mkdir -p $(@D)

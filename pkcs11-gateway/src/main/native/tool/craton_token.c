@@ -7,18 +7,12 @@
  * initialises the given slot, or the first uninitialised one, and sets the user PIN. PINs never appear in arguments,
  * output or the environment.
  */
-#include <dlfcn.h>
-#include <errno.h>
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "pkcs11.h"
-
-#define MAX_PIN 256
-#define MAX_SLOTS 256
+#include "tool.h"
 
 struct arguments {
     const char *module;
@@ -28,77 +22,6 @@ struct arguments {
     bool has_slot;
     CK_SLOT_ID slot;
 };
-
-struct pin {
-    unsigned char bytes[MAX_PIN + 2];
-    CK_ULONG size;
-};
-
-static struct pin so_pin;
-static struct pin user_pin;
-
-__attribute__((format(printf, 1, 2), noreturn)) static void stop(const char *format, ...) {
-    va_list arguments;
-    explicit_bzero(&so_pin, sizeof so_pin);
-    explicit_bzero(&user_pin, sizeof user_pin);
-    fputs("craton-token: ", stderr);
-    va_start(arguments, format);
-    vfprintf(stderr, format, arguments);
-    va_end(arguments);
-    fputc('\n', stderr);
-    exit(1);
-}
-
-static const char *name_of(CK_RV rv) {
-    static char number[32];
-    switch (rv) {
-        case CKR_PIN_INCORRECT:
-            return "CKR_PIN_INCORRECT";
-        case CKR_PIN_LEN_RANGE:
-            return "CKR_PIN_LEN_RANGE (the PIN is too short or too long)";
-        case CKR_PIN_LOCKED:
-            return "CKR_PIN_LOCKED";
-        case CKR_SESSION_EXISTS:
-            return "CKR_SESSION_EXISTS (another application uses the token)";
-        case CKR_DEVICE_ERROR:
-            return "CKR_DEVICE_ERROR (no node answered in time, or the cluster has no majority)";
-        case CKR_DEVICE_REMOVED:
-            return "CKR_DEVICE_REMOVED (no gateway is configured)";
-        case CKR_TOKEN_NOT_PRESENT:
-            return "CKR_TOKEN_NOT_PRESENT";
-        case CKR_SLOT_ID_INVALID:
-            return "CKR_SLOT_ID_INVALID (there is no such slot)";
-        default:
-            snprintf(number, sizeof number, "code 0x%lx", rv);
-            return number;
-    }
-}
-
-static void check(CK_RV rv, const char *what) {
-    if (rv != CKR_OK) {
-        stop("%s: %s", what, name_of(rv));
-    }
-}
-
-/* Reads the first line of the file, without the line ending. */
-static void read_pin(const char *path, struct pin *pin) {
-    FILE *file = fopen(path, "re");
-    if (file == NULL) {
-        stop("%s: %s", path, strerror(errno));
-    }
-    setvbuf(file, NULL, _IONBF, 0); /* no copy of the PIN stays in a buffer */
-    size_t size = fread(pin->bytes, 1, sizeof pin->bytes, file);
-    bool failed = ferror(file) != 0;
-    fclose(file);
-    unsigned char *end = memchr(pin->bytes, '\n', size);
-    pin->size = end == NULL ? size : (CK_ULONG)(end - pin->bytes);
-    if (pin->size > 0 && pin->bytes[pin->size - 1] == '\r') {
-        pin->size--;
-    }
-    if (failed || pin->size == 0 || pin->size > MAX_PIN) {
-        stop("%s: the first line must be a PIN of 1 to %d bytes", path, MAX_PIN);
-    }
-}
 
 static void usage(void) {
     fputs("usage: craton-token init --module FILE --label TEXT --so-pin-file FILE --user-pin-file FILE [--slot NUMBER]\n", stderr);
@@ -138,27 +61,6 @@ static struct arguments parse(int argc, char **argv) {
         stop("the label must be 1 to 32 bytes long");
     }
     return parsed;
-}
-
-static CK_FUNCTION_LIST *load(const char *path) {
-    CK_FUNCTION_LIST *functions = NULL;
-    CK_C_GetFunctionList get = NULL;
-    void *module = dlopen(path, RTLD_NOW | RTLD_LOCAL);
-    if (module == NULL) {
-        stop("%s", dlerror());
-    }
-    void *symbol = dlsym(module, "C_GetFunctionList");
-    memcpy(&get, &symbol, sizeof get); /* ISO C cannot cast an object pointer to a function pointer */
-    if (get == NULL) {
-        stop("%s: not a PKCS#11 module", path);
-    }
-    check(get(&functions), "C_GetFunctionList");
-    return functions;
-}
-
-static void pad_label(const char *label, CK_UTF8CHAR padded[32]) {
-    memset(padded, ' ', 32);
-    memcpy(padded, label, strlen(label));
 }
 
 struct choice {
@@ -222,7 +124,7 @@ static void set_user_pin(CK_FUNCTION_LIST *functions, CK_SLOT_ID slot) {
 
 int main(int argc, char **argv) {
     struct arguments arguments = parse(argc, argv);
-    CK_FUNCTION_LIST *functions = load(arguments.module);
+    CK_FUNCTION_LIST *functions = load_module(arguments.module);
     CK_C_INITIALIZE_ARGS options = {.flags = CKF_OS_LOCKING_OK};
     check(functions->C_Initialize(&options), "C_Initialize");
     struct choice choice = choose(functions, &arguments);
@@ -237,8 +139,7 @@ int main(int argc, char **argv) {
             check(functions->C_InitToken(choice.slot, so_pin.bytes, so_pin.size, label), "C_InitToken");
         }
         set_user_pin(functions, choice.slot);
-        explicit_bzero(&so_pin, sizeof so_pin);
-        explicit_bzero(&user_pin, sizeof user_pin);
+        wipe_pins();
         printf("token '%s' initialised in slot %lu\n", arguments.label, choice.slot);
     }
     check(functions->C_Finalize(NULL), "C_Finalize");

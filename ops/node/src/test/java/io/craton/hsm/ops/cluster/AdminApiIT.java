@@ -233,7 +233,7 @@ class AdminApiIT {
         cluster.run(
                 Map.of("CRATON_HSM_CONFIG", cluster.clientConfiguration("n1").toString()),
                 Duration.ofMinutes(15),
-                cluster.compile("p11_measure").toString(),
+                cluster.module().resolveSibling("craton-load").toString(),
                 cluster.module().toString(),
                 cluster.token(),
                 cluster.pinFile().toString(),

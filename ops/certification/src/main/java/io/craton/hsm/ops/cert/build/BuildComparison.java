@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 /** Compares the artefacts of two builds of the same sources. */
 public final class BuildComparison {
-    /** Jars, the client library, its command-line tool and the node's class path file. */
+    /** Jars, the client library, its command-line tools and the node's class path file. */
     private static final Pattern ARTEFACT = Pattern.compile(
-            "(ops/)?[a-z0-9-]+/target/(.+\\.jar|native/libcraton_hsm\\.so|native/craton-token|classpath)");
+            "(ops/)?[a-z0-9-]+/target/(.+\\.jar|native/libcraton_hsm\\.so|native/craton-(token|load)|classpath)");
 
     /**
      * @param path relative to the repository root
