@@ -26,7 +26,8 @@ public interface Consensus {
 
     /**
      * Succeeds only if this node led {@code group} in {@code term} at some instant after the call. A reply that an
-     * actor of that term sends afterwards is linearizable.
+     * actor of that term sends afterwards is linearizable, and every later leader knows the nodes that were {@linkplain
+     * #isVoter voters} before the call. Usually takes one round trip to the voters and no log entry.
      */
     CompletionStage<Void> confirmLeadership(int group, long term);
 

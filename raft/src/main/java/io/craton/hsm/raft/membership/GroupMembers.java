@@ -2,6 +2,7 @@ package io.craton.hsm.raft.membership;
 
 import io.craton.hsm.raft.GroupProgress;
 import io.craton.hsm.raft.RaftMember;
+import io.craton.hsm.raft.RaftPeer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,17 +29,32 @@ public final class GroupMembers {
 
     /** Sorted by name. Empty if this node has not received a configuration yet. */
     public List<RaftMember> current() {
+        return known().members();
+    }
+
+    private Known known() {
         RaftConfiguration present = division.getRaftConf();
         Known read = known;
         if (read == null || read.configuration() != present) {
             read = new Known(present, PeerRecords.members(present));
             known = read;
         }
-        return read.members();
+        return read;
     }
 
     public Optional<RaftMember> find(String name) {
         return current().stream().filter(m -> m.name().equals(name)).findFirst();
+    }
+
+    /** The voters; empty while the latest configuration is joint or not committed. */
+    public List<RaftPeer> settledVoters() {
+        Known latest = known();
+        return settled(latest.configuration())
+                ? latest.members().stream()
+                        .filter(member -> member.role() == RaftMember.Role.VOTER)
+                        .map(RaftMember::peer)
+                        .toList()
+                : List.of();
     }
 
     RaftConfiguration configuration() {

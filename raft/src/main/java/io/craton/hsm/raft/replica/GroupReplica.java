@@ -1,10 +1,12 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.RaftMember;
+import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.membership.GroupMembers;
 import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.membership.MembershipStep;
@@ -12,10 +14,9 @@ import io.craton.hsm.raft.storage.JournalCodec;
 import io.craton.hsm.raft.storage.JournalOp;
 import io.craton.hsm.raft.storage.JournalStateMachine;
 import io.craton.hsm.raft.storage.JournalStore;
-import io.craton.hsm.raft.storage.Refounding;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -45,10 +46,10 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's replica of one group. It writes through the log, reads from the database and tracks the leader.
  *
- * <p>Reads are ordered by {@linkplain JournalOp.Barrier barriers}, not by Ratis's ReadIndex. A leader that was paused
+ * <p>Reads are ordered by {@link LeadershipChecks} or {@linkplain JournalOp.Barrier barriers}, not by Ratis's ReadIndex. A leader that was paused
  * or partitioned, and has committed nothing since, answers a ReadIndex from an old acknowledgement, so the read may be
- * stale (Ratis 3.3.0, {@code ReadIndexHeartbeats}: an index that was acknowledged once needs no further heartbeat). A
- * committed entry cannot be stale. Ratis's leader lease is not safe either, because votes for a higher term are granted
+ * stale (Ratis 3.3.0, {@code ReadIndexHeartbeats}: an index that was acknowledged once needs no further heartbeat).
+ * Ratis's leader lease is not safe either, because votes for a higher term are granted
  * while it is valid.
  */
 public final class GroupReplica implements AutoCloseable {
@@ -67,6 +68,7 @@ public final class GroupReplica implements AutoCloseable {
     private final GroupMembers members;
     private final LeadershipTracker tracker;
     private final EntryWriter writer;
+    private final LeadershipChecks checks;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private final DroppedFollowers dropped = new DroppedFollowers(); // only on the timer's thread
@@ -78,7 +80,8 @@ public final class GroupReplica implements AutoCloseable {
             RaftServer server,
             JournalStateMachine machine,
             Followers followers,
-            Recoveries recoveries)
+            Recoveries recoveries,
+            TermClient terms)
             throws IOException {
         this.group = group;
         this.raftGroup = raftGroup;
@@ -90,6 +93,13 @@ public final class GroupReplica implements AutoCloseable {
         this.members = new GroupMembers(division, member -> followers.progress(raftGroup, member));
         this.tracker = new LeadershipTracker(group, this::leadership);
         this.writer = new EntryWriter("raft-write-" + group, this::submit);
+        this.checks = new LeadershipChecks(this::electorate, (voter, answer) -> {
+            if (voter.name().equals(self())) {
+                answer.accept(reportedTerm());
+            } else {
+                terms.ask(raftGroup, voter, answer);
+            }
+        });
     }
 
     public GroupId group() {
@@ -174,13 +184,31 @@ public final class GroupReplica implements AutoCloseable {
         return writeAsLeader(new JournalOp.Barrier(JournalOp.ANY_TERM)).thenAccept(this::check);
     }
 
-    /** Completes if this node was the leader in {@code term} at some instant after the call. */
+    /** See {@link RaftNode#confirmLeadership}. */
     CompletableFuture<Void> confirm(long term) {
         OptionalLong ready = tracker.announced().readyTerm();
         if (ready.isEmpty() || ready.getAsLong() != term) {
             return CompletableFuture.failedFuture(new NotLeaderException(group, leader()));
         }
-        return write(new JournalOp.Barrier(term)).thenAccept(this::check);
+        return checks.confirmedTerm()
+                .thenCompose(confirmed -> confirmed == term
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : write(new JournalOp.Barrier(term)).thenAccept(this::check));
+    }
+
+    /** The term is read last: if this node still leads in it, the voters were read from the log of that term's leader. */
+    private Optional<LeadershipChecks.Electorate> electorate() {
+        List<RaftPeer> voters = members.settledVoters();
+        OptionalLong term = leadership().readyTerm();
+        return term.isEmpty() || voters.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new LeadershipChecks.Electorate(term.getAsLong(), voters));
+    }
+
+    /** The answer to a leader that asks for the current term. A recovering replica may have forgotten a higher one. */
+    long reportedTerm() {
+        DivisionInfo info = division.getInfo();
+        return recovering() || !info.isAlive() ? TermRound.NO_TERM : info.getCurrentTerm();
     }
 
     private void check(EntryWriter.Done done) {
@@ -258,22 +286,6 @@ public final class GroupReplica implements AutoCloseable {
         }
     }
 
-    /** Takes a snapshot now and copies it. */
-    Refounding.Position copySnapshot(Path target, Duration deadline) throws IOException {
-        long end = System.nanoTime() + deadline.toNanos();
-        takeSnapshot(deadline);
-        // Ratis takes no snapshot of a group with only one entry. A new group gets its second within a second.
-        while (machine.getLatestSnapshot() == null) {
-            if (System.nanoTime() - end > 0) {
-                throw new JournalException.Unavailable(
-                        "no snapshot of " + group + " within " + deadline.toSeconds() + " s");
-            }
-            pause();
-            takeSnapshot(deadline);
-        }
-        return machine.copyLatestSnapshot(target);
-    }
-
     void takeSnapshot(Duration deadline) throws IOException {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
                 client, self, raftGroup, callIds.incrementAndGet(), deadline.toMillis(), 1);
@@ -288,15 +300,6 @@ public final class GroupReplica implements AutoCloseable {
         } catch (TimeoutException e) {
             throw new JournalException.Unavailable(
                     "no snapshot of " + group + " within " + deadline.toSeconds() + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new JournalException.Unavailable("interrupted while a snapshot of " + group + " was taken");
-        }
-    }
-
-    private void pause() {
-        try {
-            Thread.sleep(200);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new JournalException.Unavailable("interrupted while a snapshot of " + group + " was taken");

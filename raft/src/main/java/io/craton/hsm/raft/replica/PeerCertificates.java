@@ -1,10 +1,16 @@
 package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.tls.NodeNames;
+import io.craton.hsm.raft.RaftMember;
+import io.craton.hsm.raft.RaftPeer;
+import io.craton.hsm.raft.RaftSettings;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -19,7 +25,32 @@ import org.apache.ratis.util.ProtoUtils;
  */
 record PeerCertificates(Function<RaftGroupId, Known> known) {
     /** @param complete false until the replica has received its membership; there may then be other nodes */
-    record Known(List<NodeNames.Node> nodes, boolean complete) {}
+    record Known(List<NodeNames.Node> nodes, boolean complete) {
+        /**
+         * The nodes named in any local log, plus those in the configuration file while the members of {@code group} are
+         * unknown. A recovering replica may list former members, so it is used only for its own group.
+         */
+        static Known of(RaftGroupId group, Collection<GroupReplica> replicas, RaftSettings settings) {
+            Set<NodeNames.Node> nodes = new LinkedHashSet<>();
+            boolean complete = false;
+            for (GroupReplica replica : replicas) {
+                List<RaftMember> members = replica.members().current();
+                boolean isAsked = replica.raftGroup().equals(group);
+                if (isAsked || !replica.recovering()) {
+                    members.forEach(member -> nodes.add(node(member.peer())));
+                }
+                complete |= isAsked && !members.isEmpty() && !replica.recovering();
+            }
+            if (!complete) {
+                settings.peers().forEach(peer -> nodes.add(node(peer)));
+            }
+            return new Known(List.copyOf(nodes), complete);
+        }
+
+        private static NodeNames.Node node(RaftPeer peer) {
+            return new NodeNames.Node(peer.name(), peer.host());
+        }
+    }
 
     /** The names in the peer's certificate; empty if it presented no readable certificate. */
     static Optional<NodeNames> presented(SSLSession session) {

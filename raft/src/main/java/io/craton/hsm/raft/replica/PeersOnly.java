@@ -2,22 +2,27 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.tls.NodeNames;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Blocks the client and admin services that Ratis offers on the Raft port, and restricts the peer protocol to members.
@@ -28,15 +33,19 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
  * @param peers checks that a message comes from the member that it names
  * @param recoveries the replicas that must not vote or acknowledge entries
  * @param leaders records the calls that were accepted
+ * @param terms answers the leadership checks of other nodes
  */
-record PeersOnly(SslContext tls, PeerCertificates peers, Recoveries recoveries, LeaderHeartbeats leaders)
-        implements GrpcServices.Customizer, ServerInterceptor {
-    private static final String PEER_SERVICE = "ratis.grpc.RaftServerProtocolService";
+record PeersOnly(
+        SslContext tls, PeerCertificates peers, Recoveries recoveries, LeaderHeartbeats leaders, TermService terms)
+        implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
+    private static final List<String> PEER_SERVICES = List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME);
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         // Interceptors run in reverse order.
         return builder.sslContext(tls)
+                .addService(terms.definition())
+                .callExecutor(this)
                 .intercept(leaders)
                 .intercept(new CommitBound())
                 .intercept(new ReadableEntries())
@@ -44,10 +53,16 @@ record PeersOnly(SslContext tls, PeerCertificates peers, Recoveries recoveries, 
                 .intercept(this);
     }
 
+    /** Term queries run on the network thread. Null selects the thread pool. */
+    @Override
+    public <Q, R> @Nullable Executor getExecutor(ServerCall<Q, R> call, Metadata headers) {
+        return TermService.NAME.equals(call.getMethodDescriptor().getServiceName()) ? Runnable::run : null;
+    }
+
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        if (!PEER_SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
+        if (!PEER_SERVICES.contains(String.valueOf(call.getMethodDescriptor().getServiceName()))) {
             return refused(call, "this port serves only the Raft peer protocol");
         }
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
@@ -65,6 +80,7 @@ record PeersOnly(SslContext tls, PeerCertificates peers, Recoveries recoveries, 
             case InstallSnapshotRequestProto install -> peers.isGenuine(presented, install.getServerRequest(), false);
             case StartLeaderElectionRequestProto start -> peers.isGenuine(presented, start.getServerRequest(), false);
             case ReadIndexRequestProto read -> peers.isGenuine(presented, read.getServerRequest(), false);
+            case RaftRpcRequestProto termQuery -> peers.isGenuine(presented, termQuery, false);
             default -> false;
         };
         return isGenuine

@@ -110,6 +110,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void checkGroups() {
+        server.terms().expire();
         for (GroupReplica replica : replicas.values()) {
             try {
                 replica.writeIfIdle();
@@ -163,9 +164,10 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Completes only if this node was the leader of {@code group} in {@code term} at some instant after the call. It
-     * commits an empty entry in that term, so it costs as much as a write. Concurrent calls and queued writes share one
-     * entry.
+     * Completes only if this node was the leader of {@code group} in {@code term} at some instant after the call, and
+     * if the members that it knew at the call are committed. It asks the voters for their terms, which takes one round
+     * trip and no disk; concurrent calls share a round. While the members change, or if no majority answers, it commits
+     * an empty entry instead.
      *
      * @return completes normally, or fails with {@link NotLeaderException} or another {@link JournalException}
      */
@@ -240,7 +242,8 @@ public final class RaftNode implements AutoCloseable {
     public List<Refounding.Position> copySnapshots(Path target, Duration deadline) throws IOException {
         List<Refounding.Position> positions = new ArrayList<>();
         for (GroupReplica replica : replicas.values()) {
-            positions.add(replica.copySnapshot(target.resolve(replica.group().toString()), deadline));
+            positions.add(
+                    new SnapshotCopy(replica).to(target.resolve(replica.group().toString()), deadline));
         }
         return positions;
     }

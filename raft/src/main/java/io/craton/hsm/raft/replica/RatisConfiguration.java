@@ -25,12 +25,12 @@ final class RatisConfiguration {
 
     private RatisConfiguration() {}
 
-    static Parameters parameters(RenewableTls tls, NodeTransport.Node node, PeerCertificates peers) {
+    static Parameters parameters(RenewableTls tls, NodeTransport.Node node, PeerCertificates peers, TermService terms) {
         Parameters parameters = new Parameters();
         NodeTransport.set(parameters, node);
         GrpcConfigKeys.TLS.setConf(parameters, PeerTls.clientConfig(tls));
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, new PeersOnly(new PeerTls(tls), peers, node.recoveries(), node.leaders()));
+                parameters, new PeersOnly(new PeerTls(tls), peers, node.recoveries(), node.leaders(), terms));
         return parameters;
     }
 

@@ -1,9 +1,8 @@
 package io.craton.hsm.raft.replica;
 
-import io.craton.hsm.core.tls.NodeNames;
+import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.GroupId;
-import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
@@ -21,11 +20,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -65,6 +62,7 @@ final class RatisServer implements AutoCloseable {
     private final Map<RaftGroupId, JournalStateMachine> machines = new ConcurrentHashMap<>();
     private final SortedMap<GroupId, GroupReplica> replicas = new ConcurrentSkipListMap<>();
     private final LearnerTimers timers;
+    private final TermClient terms;
     private final RaftServer server;
     private volatile boolean removed;
 
@@ -74,6 +72,7 @@ final class RatisServer implements AutoCloseable {
         this.recoveries = new Recoveries(settling);
         this.timeouts = new AdaptiveTimeouts(ElectionTimeouts.of(settings), followers);
         this.timers = new LearnerTimers(new ThreadGroup(settings.self()));
+        this.terms = new TermClient(settings);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.self()))
                 .setThreadGroup(timers.threads())
@@ -147,6 +146,10 @@ final class RatisServer implements AutoCloseable {
         return removed;
     }
 
+    TermClient terms() {
+        return terms;
+    }
+
     /** Replicas of all groups, by group. */
     SortedMap<GroupId, GroupReplica> replicas() {
         return Collections.unmodifiableSortedMap(replicas);
@@ -176,7 +179,7 @@ final class RatisServer implements AutoCloseable {
             throw new IOException(group + " was interrupted while starting", e);
         }
         timeouts.install(server.getDivision(raftGroup));
-        replicas.put(group, new GroupReplica(group, raftGroup, server, machine, followers, recoveries));
+        replicas.put(group, new GroupReplica(group, raftGroup, server, machine, followers, recoveries, terms));
     }
 
     /**
@@ -276,32 +279,16 @@ final class RatisServer implements AutoCloseable {
                                 timeouts.leaders(),
                                 ElectionTimeouts.of(settings),
                                 () -> removed = true),
-                        new PeerCertificates(this::knownPeers));
+                        new PeerCertificates(group -> PeerCertificates.Known.of(group, replicas.values(), settings)),
+                        new TermService(settings.self(), this::reportedTerm));
     }
 
-    /**
-     * The nodes named in any local log, plus those in the configuration file while the members of {@code group} are
-     * unknown. A recovering replica may list former members, so it is used only for its own group.
-     */
-    private PeerCertificates.Known knownPeers(RaftGroupId group) {
-        Set<NodeNames.Node> nodes = new LinkedHashSet<>();
-        boolean complete = false;
-        for (GroupReplica replica : replicas.values()) {
-            List<RaftMember> members = replica.members().current();
-            boolean isAsked = replica.raftGroup().equals(group);
-            if (isAsked || !replica.recovering()) {
-                members.forEach(member -> nodes.add(node(member.peer())));
-            }
-            complete |= isAsked && !members.isEmpty() && !replica.recovering();
-        }
-        if (!complete) {
-            settings.peers().forEach(peer -> nodes.add(node(peer)));
-        }
-        return new PeerCertificates.Known(List.copyOf(nodes), complete);
-    }
-
-    private static NodeNames.Node node(RaftPeer peer) {
-        return new NodeNames.Node(peer.name(), peer.host());
+    private long reportedTerm(RaftGroupId group) {
+        return replicas.values().stream()
+                .filter(replica -> replica.raftGroup().equals(group))
+                .mapToLong(GroupReplica::reportedTerm)
+                .findFirst()
+                .orElse(TermRound.NO_TERM);
     }
 
     /** Fails early if the port is in use. Ratis would try five times and then log forty lines. */
@@ -358,6 +345,7 @@ final class RatisServer implements AutoCloseable {
     @Override
     public void close() {
         replicas.values().forEach(GroupReplica::close);
+        terms.close();
         try {
             server.close();
         } catch (IOException e) {

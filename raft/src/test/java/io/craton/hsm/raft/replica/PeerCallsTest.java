@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TestDialler;
@@ -39,6 +40,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -79,10 +81,12 @@ class PeerCallsTest {
                     candidate,
                     stub -> stub.requestVote(vote()).getServerReply().getReplyId());
             assertThat(answeredBy.toStringUtf8()).isEqualTo("n1");
+            assertThat(term(settings, candidate)).isNotNegative();
             // A member that impersonates another, and a non-member.
             for (TlsFiles other : List.of(tls, elsewhere)) {
                 assertDenied(() -> call(settings, other, stub -> stub.requestVote(vote())));
                 assertDenied(() -> call(settings, other, stub -> stub.startLeaderElection(election())));
+                assertDenied(() -> term(settings, other));
                 assertDenied(() -> append(settings, other, 9, RaftLog.INVALID_LOG_INDEX));
             }
             assertThat(node.status(G1).term()).isLessThan(9);
@@ -174,6 +178,7 @@ class PeerCallsTest {
             assertThat(node.status(G1).recovering()).isTrue();
             assertRefused(() -> call(settings, candidate, stub -> stub.requestVote(vote())));
             assertRefused(() -> call(settings, candidate, stub -> stub.startLeaderElection(election())));
+            assertThat(term(settings, candidate)).isEqualTo(TermRound.NO_TERM);
             // Until a replica knows its members, it accepts every node with a valid certificate.
             TlsFiles newcomer = authority.issue("n7");
             StartLeaderElectionRequestProto asked =
@@ -235,6 +240,15 @@ class PeerCallsTest {
                     .onNext(request);
             return answer.orTimeout(20, TimeUnit.SECONDS).join();
         });
+    }
+
+    private static long term(RaftSettings settings, TlsFiles files) {
+        return call(
+                        settings,
+                        files,
+                        stub -> ClientCalls.blockingUnaryCall(
+                                stub.getChannel(), TermService.CURRENT, stub.getCallOptions(), request()))
+                .getTerm();
     }
 
     /** The first entry of a log. */

@@ -133,7 +133,7 @@ final class ReadHandler {
 
     /**
      * Like {@link #whileLeading}, for a lease request, which only a voter may make. Membership is read before the
-     * leadership check, so the check's log entry follows the membership entry and every later leader knows the node. A
+     * leadership check, which succeeds only once that membership is committed, so every later leader knows the node. A
      * non-voter is told to retry.
      */
     private void whileLeadingForVoter(String node, ActorRef<TokenReply> replyTo, Consumer<TokenState> action) {

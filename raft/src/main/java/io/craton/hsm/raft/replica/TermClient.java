@@ -1,0 +1,103 @@
+package io.craton.hsm.raft.replica;
+
+import io.craton.hsm.core.lease.TermRound;
+import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.raft.RaftPeer;
+import io.craton.hsm.raft.RaftSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks other nodes for their terms, over one {@link TermStream} per node that is opened on first use. The streams have
+ * their own connections, so that a query never waits behind log entries or a snapshot. Thread-safe.
+ */
+final class TermClient implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TermClient.class);
+
+    private final ByteString self;
+
+    /** Null on a standalone node, which has nobody to ask. */
+    private final @Nullable SslContext tls;
+
+    /** Guarded by this, like the next field. */
+    private final Map<RaftPeer, TermStream> streams = new HashMap<>();
+
+    private boolean closed;
+
+    TermClient(RaftSettings settings) {
+        RenewableTls material = settings.tls();
+        this.self = ByteString.copyFromUtf8(settings.self());
+        this.tls = material == null ? null : GrpcUtil.buildSslContextForClient(PeerTls.clientConfig(material));
+    }
+
+    /**
+     * Calls {@code answer} exactly once. It gets {@link TermRound#NO_TERM} at once while the node is not connected, for
+     * example because it runs a version that does not know the call.
+     */
+    void ask(RaftGroupId group, RaftPeer node, LongConsumer answer) {
+        RaftRpcRequestProto query = RaftRpcRequestProto.newBuilder()
+                .setRequestorId(self)
+                .setReplyId(ByteString.copyFromUtf8(node.name()))
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group))
+                .build();
+        long now = System.nanoTime();
+        TermStream stream = stream(node, query, now);
+        if (stream == null || !stream.ask(query, answer, now)) {
+            answer.accept(TermRound.NO_TERM);
+        }
+    }
+
+    private synchronized @Nullable TermStream stream(RaftPeer node, RaftRpcRequestProto probe, long nowNanos) {
+        TermStream stream = streams.get(node);
+        if (!closed && (stream == null || stream.isDueForReplacement(nowNanos))) {
+            try {
+                stream = TermStream.open(connect(node), probe, nowNanos);
+                streams.put(node, stream);
+            } catch (RuntimeException e) {
+                LOG.debug("cannot ask {} for its term: {}", node.name(), e.toString());
+            }
+        }
+        return stream;
+    }
+
+    /** Answers are handled on the network thread. */
+    private ManagedChannel connect(RaftPeer node) {
+        return NettyChannelBuilder.forTarget(node.address())
+                .proxyDetector(_ -> null)
+                .sslContext(Objects.requireNonNull(tls))
+                .disableRetry()
+                .directExecutor()
+                .build();
+    }
+
+    /** Ends the waits for late answers. Called periodically, which saves a timer for each query. */
+    void expire() {
+        all().forEach(stream -> stream.expire(System.nanoTime()));
+    }
+
+    private synchronized List<TermStream> all() {
+        return List.copyOf(streams.values());
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        all().forEach(TermStream::close);
+    }
+}
