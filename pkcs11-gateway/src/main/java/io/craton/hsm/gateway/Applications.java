@@ -85,6 +85,10 @@ final class Applications {
         return false;
     }
 
+    synchronized boolean anyDisconnected() {
+        return present.values().stream().anyMatch(presence -> presence.connections == 0);
+    }
+
     /** Removes and returns the applications whose grace period has expired. */
     synchronized List<ApplicationId> takeGone(long nowNanos) {
         List<ApplicationId> gone = new ArrayList<>();

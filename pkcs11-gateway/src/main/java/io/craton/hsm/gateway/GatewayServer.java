@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
@@ -34,6 +35,7 @@ public final class GatewayServer implements AutoCloseable {
     private static final Duration THREAD_END = Duration.ofMillis(200);
 
     private static final long POLL_MILLIS = 10;
+    private static final long MAX_SWEEP_MILLIS = 500;
 
     /**
      * Connections of local users who are not listed and wait for their refusal. Every user can open the socket, so they
@@ -116,8 +118,7 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void begin() {
-        long tick = tickMillis(settings);
-        var unused = watch.scheduleWithFixedDelay(this::sweep, tick, tick, TimeUnit.MILLISECONDS);
+        scheduleSweep();
         acceptors.forEach(Acceptor::start);
         LOG.info("gateway listens on {}", settings.socket());
         settings.network().ifPresent(it -> LOG.info("gateway listens on {}:{} with TLS", it.host(), it.port()));
@@ -128,23 +129,29 @@ public final class GatewayServer implements AutoCloseable {
         return port;
     }
 
-    /** A quarter of the shortest timeout, so that none is overrun by much. */
-    private static long tickMillis(GatewaySettings settings) {
-        long shortest = Math.min(
-                settings.goneGrace().toMillis(),
-                Math.min(
-                        settings.handshakeTimeout().toMillis(),
-                        settings.stallTimeout().toMillis()));
-        return Math.max(1, Math.min(250, shortest / 4));
+    /**
+     * Waits a quarter of the shortest timeout, so that none is overrun by much. While every application is connected, it
+     * is enough to notice a grace period before it ends.
+     */
+    private void scheduleSweep() {
+        long grace = settings.goneGrace().toMillis();
+        long timeout = Math.min(
+                settings.handshakeTimeout().toMillis(), settings.stallTimeout().toMillis());
+        long millis = Math.min(timeout / 4, service.applications().anyDisconnected() ? grace / 4 : grace);
+        try {
+            var _ = watch.schedule(this::sweep, Math.clamp(millis, 1, MAX_SWEEP_MILLIS), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("stopped checking connections: the gateway is closing");
+        }
     }
 
     private void sweep() {
         try {
             service.sweep(System.nanoTime());
         } catch (RuntimeException e) {
-            // An exception would cancel the scheduled task.
             LOG.error("the periodic check of gateway connections failed", e);
         }
+        scheduleSweep();
     }
 
     private void acceptLocal(SocketChannel client) {

@@ -36,6 +36,9 @@ public enum Feature {
     ENDED_APPLICATIONS(4),
     /** Operators can unlock PINs and destroy tokens whose PINs are lost. */
     TOKEN_RECOVERY(4),
+    /** Nodes tell each other when their status has changed, so that an idle cluster needs to poll less often. */
+    STATUS_NOTICES(5),
+
     /** Changes of session objects are answered with a receipt before they are committed. */
     SESSION_RECEIPTS(5);
 

@@ -36,6 +36,8 @@ final class Forwarder extends AbstractActorWithTimers {
     static final int MAX_PENDING = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
+
+    /** How often unanswered changes are checked for their timeout, while there are any. */
     private static final Duration TICK = Duration.ofMillis(100);
 
     /** Asks the forwarder to send {@code op} to the node at {@code to}. */
@@ -60,11 +62,6 @@ final class Forwarder extends AbstractActorWithTimers {
     }
 
     @Override
-    public void preStart() {
-        getTimers().startTimerWithFixedDelay("expire", new Expire(), TICK);
-    }
-
-    @Override
     public Receive createReceive() {
         return receiveBuilder()
                 .match(Forward.class, this::forward)
@@ -79,6 +76,9 @@ final class Forwarder extends AbstractActorWithTimers {
                     .completeExceptionally(new JournalException.Overloaded(
                             "more than " + MAX_PENDING + " forwarded changes are waiting for an answer"));
             return;
+        }
+        if (!getTimers().isTimerActive(Expire.class)) {
+            getTimers().startTimerWithFixedDelay(Expire.class, new Expire(), TICK);
         }
         long id = nextId++;
         pending.put(id, new Pending(forward.result(), System.nanoTime() + timeout.toNanos()));
@@ -137,6 +137,9 @@ final class Forwarder extends AbstractActorWithTimers {
             }
             return late;
         });
+        if (pending.isEmpty()) {
+            getTimers().cancel(Expire.class);
+        }
     }
 
     @Override

@@ -17,13 +17,15 @@ final class AdminActor {
     private static final Logger LOG = LoggerFactory.getLogger(AdminActor.class);
 
     private final NodeFacts node;
+    private final PollingPace pace;
 
-    private AdminActor(NodeFacts node) {
+    private AdminActor(NodeFacts node, PollingPace pace) {
         this.node = node;
+        this.pace = pace;
     }
 
-    static Behavior<AdminMessage> create(NodeFacts node) {
-        AdminActor actor = new AdminActor(node);
+    static Behavior<AdminMessage> create(NodeFacts node, PollingPace pace) {
+        AdminActor actor = new AdminActor(node, pace);
         return Behaviors.receiveMessage(message -> {
             actor.handle(message);
             return Behaviors.same();
@@ -33,6 +35,7 @@ final class AdminActor {
     private void handle(AdminMessage message) {
         switch (message) {
             case AdminMessage.DescribeNode(var replyTo) -> replyTo.tell(new AdminReply.Described(node.describe()));
+            case AdminMessage.StatusChanged() -> pace.changed();
             case AdminMessage.TransferLeadership(String group, String toNode, var replyTo) ->
                 answer(node.transferLeadership(group, toNode), replyTo);
             case AdminMessage.AddNode(NewNode added, var replyTo) -> tell(node.addNode(added), replyTo);

@@ -7,6 +7,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 public sealed interface AdminMessage extends ClusterMessage {
     record DescribeNode(ActorRef<AdminReply> replyTo) implements AdminMessage {}
 
+    /** The status of the sender has changed, so the receiver should ask for it. Needs {@code STATUS_NOTICES}. */
+    record StatusChanged() implements AdminMessage {}
+
     record TransferLeadership(String group, String toNode, ActorRef<AdminReply> replyTo) implements AdminMessage {}
 
     /** To the leader of {@code meta}. */

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
@@ -38,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements {@link AdminService} by asking the admin actors of all nodes. Also polls every node every two seconds, to
- * keep the time of last contact current. Thread-safe.
+ * Implements {@link AdminService} by asking the admin actors of all nodes. Also polls the nodes for {@link #lastKnown}:
+ * every two seconds, or less often while the cluster is idle ({@link PollingPace}). Thread-safe.
  */
 public final class ClusterAdmin implements AdminService, AutoCloseable {
     /** The actor's name, the same on every node. */
@@ -60,14 +61,20 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     private final Map<String, NodeAnswer> known = new ConcurrentHashMap<>();
     private final Map<String, Instant> heard = new ConcurrentHashMap<>();
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
+    private final PollingPace pace = new PollingPace();
+    private final Supplier<ClusterLevel> level;
+    private final NodeFacts facts;
     private final Clock clock;
     private final Cancellable contact;
 
-    private ClusterAdmin(NodeSystem system, TokenAdminService tokens, ActorRef<AdminMessage> own, Clock clock) {
+    private ClusterAdmin(
+            NodeSystem system, TokenAdminService tokens, Supplier<ClusterLevel> level, NodeFacts facts, Clock clock) {
         this.system = system;
         this.tokens = tokens;
         this.clock = clock;
-        this.own = own;
+        this.level = level;
+        this.facts = facts;
+        this.own = system.spawn(ACTOR_NAME, AdminActor.create(facts, pace));
         this.resolver = ActorRefResolver.get(system.system());
         this.contact = Adapter.toClassic(system.system())
                 .scheduler()
@@ -87,7 +94,29 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
         known.keySet().retainAll(names);
         heard.keySet().retainAll(names);
         silent.retainAll(names);
-        names.forEach(this::describe);
+        if (Feature.STATUS_NOTICES.isIn(level.get())) {
+            announceChanges(names);
+        } else {
+            pace.changed();
+        }
+        if (names.stream().map(this::lastKnown).anyMatch(NodeAnswer.Silent.class::isInstance)) {
+            pace.changed();
+        }
+        if (pace.nextRound()) {
+            names.forEach(this::describe);
+        }
+    }
+
+    /** A notice may be lost; the receiver then sees the change at its next idle poll. */
+    private void announceChanges(List<String> names) {
+        try {
+            if (pace.observe(facts.describe())) {
+                names.forEach(node -> actor(node).tell(new AdminMessage.StatusChanged()));
+            }
+        } catch (RuntimeException e) {
+            // An exception would end the polling.
+            LOG.warn("cannot read the status of this node: {}", e.toString());
+        }
     }
 
     private void hear(String node, Instant now) {
@@ -117,11 +146,7 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             Supplier<ClusterLevel> level,
             NodeFacts facts,
             Clock clock) {
-        return new ClusterAdmin(
-                system,
-                new TokenAdminService(tokens, slots, level),
-                system.spawn(ACTOR_NAME, AdminActor.create(facts)),
-                clock);
+        return new ClusterAdmin(system, new TokenAdminService(tokens, slots, level), level, facts, clock);
     }
 
     @Override

@@ -52,6 +52,9 @@ public final class NodeSystem implements AutoCloseable {
      */
     private static final Duration CONNECTIONS_END = Duration.ofSeconds(2);
 
+    /** Until a failed node has missed a heartbeat, some of the gossip about joining and leaving nodes is sent to it. */
+    private static final long MAX_HEARTBEAT_SECONDS = 10;
+
     /** The cluster role by which a member advertises the compatible key policy. */
     private static final String COMPATIBLE_ROLE = "key-policy-compatible";
 
@@ -144,10 +147,16 @@ public final class NodeSystem implements AutoCloseable {
                         "pekko.remote.artery.canonical.port", self.actorPort(),
                         "pekko.remote.artery.bind.hostname", settings.listener().host(),
                         "pekko.cluster.split-brain-resolver.stable-after", settings.lostAfter(),
+                        "pekko.cluster.failure-detector.heartbeat-interval", heartbeatInterval(settings),
                         "pekko.cluster.roles", roles(settings.keyPolicy())))
                 .withFallback(ConfigFactory.parseResources(NodeSystem.class, "node.conf"))
                 .withFallback(ConfigFactory.defaultReference(loader))
                 .resolve();
+    }
+
+    /** These heartbeats serve only downing, so they can be rare if that takes long. Raft has its own. */
+    private static Duration heartbeatInterval(NodeSystemSettings settings) {
+        return Duration.ofSeconds(Math.clamp(settings.lostAfter().toSeconds() / 10, 1, MAX_HEARTBEAT_SECONDS));
     }
 
     private static List<String> roles(KeyPolicy policy) {

@@ -151,6 +151,7 @@ public final class MessageRegistry {
             new Entry(402, AdminMessage.Drain.class),
             new Entry(403, AdminMessage.AddNode.class),
             new Entry(404, AdminMessage.RemoveNode.class),
+            new Entry(405, AdminMessage.StatusChanged.class),
             new Entry(410, AdminReply.Described.class),
             new Entry(411, AdminReply.Done.class),
             new Entry(412, AdminReply.Refused.class),

@@ -44,4 +44,10 @@ public interface NodeAccess {
 
     /** Describes this node from local state. Does not block. */
     NodeDescription self();
+
+    /** Whether this node serves and is not draining. A running node answers this without a whole description. */
+    default boolean isReady() {
+        NodeDescription self = self();
+        return self.serving() && !self.draining();
+    }
 }

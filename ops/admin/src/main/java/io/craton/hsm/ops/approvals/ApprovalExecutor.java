@@ -53,13 +53,16 @@ public final class ApprovalExecutor {
 
     private final ApprovalState state;
     private final Clock clock;
+    private final Runnable onRegistered;
 
     /** By request ID. Bounded like the stored requests: {@link #register} drops those that the cluster has dropped. */
     private final Map<String, Registration> registrations = new ConcurrentHashMap<>();
 
-    ApprovalExecutor(ApprovalState state, Clock clock) {
+    /** @param onRegistered must arrange calls of {@link #poll} for as long as {@link #hasWaitingRequests} */
+    ApprovalExecutor(ApprovalState state, Clock clock, Runnable onRegistered) {
         this.state = state;
         this.clock = clock;
+        this.onRegistered = onRegistered;
     }
 
     /**
@@ -75,6 +78,12 @@ public final class ApprovalExecutor {
                 (_, previous) -> previous == null
                         ? new Registration(stored.request(), change, new AtomicBoolean(), new CompletableFuture<>())
                         : new Registration(stored.request(), change, previous.attempted(), previous.result()));
+        onRegistered.run();
+    }
+
+    boolean hasWaitingRequests() {
+        return registrations.values().stream()
+                .anyMatch(registration -> !registration.attempted().get());
     }
 
     /** The result of this node's attempt; empty if it has not completed one. Does not block. */

@@ -25,8 +25,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +81,7 @@ public final class ApprovalService implements AutoCloseable {
     private final OperatorTrail trail;
     private final Clock clock;
     private final ApprovalExecutor executor;
+    private final AtomicBoolean pollIsDue = new AtomicBoolean();
     private final SecureRandom random = ModuleRandom.secure();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-approvals").factory());
@@ -89,11 +92,9 @@ public final class ApprovalService implements AutoCloseable {
         this.level = level;
         this.trail = trail;
         this.clock = clock;
-        this.executor = new ApprovalExecutor(state, clock);
+        this.executor = new ApprovalExecutor(state, clock, this::pollSoon);
         long every = SWEEP_INTERVAL.toMillis();
         var _ = scheduler.scheduleWithFixedDelay(this::trySweep, every, every, TimeUnit.MILLISECONDS);
-        long poll = ApprovalExecutor.POLL_INTERVAL.toMillis();
-        var _ = scheduler.scheduleWithFixedDelay(this::tryPoll, poll, poll, TimeUnit.MILLISECONDS);
     }
 
     public ApprovalExecutor executor() {
@@ -218,13 +219,29 @@ public final class ApprovalService implements AutoCloseable {
         return state.current().find(id).map(request -> new StoredRequest(id, request));
     }
 
+    private void pollSoon() {
+        try {
+            if (pollIsDue.compareAndSet(false, true)) {
+                var _ = scheduler.schedule(
+                        this::tryPoll, ApprovalExecutor.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("stopped checking for approved requests: the node is shutting down");
+        }
+    }
+
+    /** Repeats itself while a registered request waits for approvals. */
     private void tryPoll() {
+        pollIsDue.set(false);
         try {
             executor.poll();
         } catch (OperatorStateUnavailableException e) {
             LOG.debug("cannot check for approved requests, will retry: {}", e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("failed to check for approved requests", e);
+        }
+        if (executor.hasWaitingRequests()) {
+            pollSoon();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.grpc;
 
-import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.grpc.v1.AuditGrpc;
@@ -43,8 +42,7 @@ final class HealthReporter implements AutoCloseable {
 
     private void update() {
         try {
-            NodeDescription self = node.self();
-            set(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, self.serving() && !self.draining());
+            set(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, node.isReady());
             set(AuditGrpc.SERVICE_NAME, trail.isWritable());
             set(ClusterGrpc.SERVICE_NAME, node.admin().isPresent());
         } catch (RuntimeException e) {

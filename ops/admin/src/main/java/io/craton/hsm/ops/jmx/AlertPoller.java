@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.jmx;
 
 import io.craton.hsm.actors.TokenView.PinStanding;
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.NodeAccess;
@@ -8,6 +10,7 @@ import io.craton.hsm.ops.metrics.Readings;
 import io.craton.hsm.ops.metrics.Snapshot;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,11 +21,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls the cluster every second and the tokens every five seconds. Updates the MBeans and sends notifications. */
+/**
+ * Polls the last known state of the cluster every second and the tokens every five seconds. Updates the MBeans and sends
+ * notifications.
+ */
 final class AlertPoller implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AlertPoller.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int POLLS_PER_TOKEN_POLL = 5;
+
+    /** Unless the nodes have reported again or a token has changed, only one of this many polls does the work. */
+    private static final int POLLS_PER_IDLE_UPDATE = 10;
+
+    private record Inputs(Optional<List<NodeAnswer>> nodes, Set<String> locked) {}
 
     private final Readings readings;
     private final BeanSet beans;
@@ -41,6 +52,8 @@ final class AlertPoller implements AutoCloseable {
     private boolean isSettled;
 
     private int polls;
+    private @Nullable Inputs updatedFrom;
+    private int updatedAtPoll;
 
     AlertPoller(Readings readings, BeanSet beans) {
         this.readings = readings;
@@ -54,17 +67,26 @@ final class AlertPoller implements AutoCloseable {
             if (polls++ % POLLS_PER_TOKEN_POLL == 0) {
                 pollTokens();
             }
-            Snapshot snapshot = readings.snapshot();
-            snapshot.cluster().ifPresent(cluster -> {
-                beans.update(snapshot);
-                sendAlerts(
-                        AlertState.of(cluster, locked, snapshot.time()),
-                        snapshot.time().toEpochMilli());
-            });
+            Inputs inputs = new Inputs(readings.node().admin().map(AdminService::lastKnown), locked);
+            if (!inputs.equals(updatedFrom) || polls - updatedAtPoll >= POLLS_PER_IDLE_UPDATE) {
+                update();
+                updatedFrom = inputs;
+                updatedAtPoll = polls;
+            }
         } catch (RuntimeException e) {
             // Expected while the node stops or rejoins. An uncaught exception would end the schedule.
             LOG.debug("cannot read the cluster state: {}", e.toString());
         }
+    }
+
+    private void update() {
+        Snapshot snapshot = readings.snapshot();
+        snapshot.cluster().ifPresent(cluster -> {
+            beans.update(snapshot);
+            sendAlerts(
+                    AlertState.of(cluster, locked, snapshot.time()),
+                    snapshot.time().toEpochMilli());
+        });
     }
 
     private void sendAlerts(AlertState observed, long nowMillis) {

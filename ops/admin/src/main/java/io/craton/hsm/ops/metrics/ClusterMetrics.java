@@ -116,7 +116,7 @@ public final class ClusterMetrics {
             .with(optionalGauge(
                     "last_contact_seconds",
                     Unit.SECONDS,
-                    "Time since the node last responded. Normally below 2 seconds.",
+                    "Time since the node last responded. Normally below 10 seconds.",
                     Peer::lastContactSeconds))
             .with(text(
                     "version",

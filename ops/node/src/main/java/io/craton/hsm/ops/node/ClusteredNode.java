@@ -331,6 +331,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             public NodeDescription self() {
                 return local.describe();
             }
+
+            @Override
+            public boolean isReady() {
+                return serving() && !isDraining();
+            }
         };
     }
 
