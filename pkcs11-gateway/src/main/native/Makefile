@@ -8,7 +8,7 @@
 #   key/        key generation, wrapping, derivation and encapsulation
 #   operation/  encryption, digests and signatures: single-part, multi-part and message-based
 #   mechanism/  mechanism rules and parameter encoding
-#   transport/  calls with retry and failover, connections, TLS, framing
+#   transport/  calls with retry and failover, receipts, connections, TLS, framing
 #   support/    buffers, configuration, logging, the integrity check
 #   tool/       craton-token and craton-load; not part of the library
 MAKEFLAGS += -j$(shell nproc)
@@ -102,7 +102,8 @@ $(foreach variant,$(VARIANTS),$(eval $(call compile,$(variant))))
 
 # $(1) as objects of variant $(2).
 objects = $(addprefix $(OUT)/test/$(2)/,$(addsuffix .o,$(1)))
-LIBRARY_TESTS := library_test life_test process_test operation_test function_test survival_test async_test validation_test secure_test gateways_test
+LIBRARY_TESTS := library_test life_test process_test operation_test function_test survival_test async_test validation_test secure_test gateways_test \
+    receipts_test
 FUZZ := fuzz_library inner_gateway $(LIBRARY)
 
 PROGRAMS := library_test library_test_sanitized library_test_races libcraton_hsm_sanitized.so libcraton_hsm_races.so \

@@ -19,6 +19,10 @@
  *   approved=1      reports approved mode
  *   absent=1        slot 0 reports that its token is not present
  *   closes=TYPE     closes the connection on every request of this type
+ *   holds=TYPE      answers requests of this type only once the file SOCKET.released exists
+ *   receipts=N      answers DestroyObject with a receipt of N bytes, whose version is the object's handle
+ *   uncommitted=N   reports all but the latest N versions as committed; otherwise only what is presented
+ *   restarts=1      reports another presence in each handshake
  */
 #include <errno.h>
 #include <pthread.h>
@@ -31,6 +35,7 @@
 #include <unistd.h>
 
 #include "buffer.h"
+#include "fake_notes.h"
 #include "frame.h"
 #include "pkcs11.h"
 #include "wire_messages.h"
@@ -65,7 +70,10 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static FILE *notes;
 static atomic_uint requests;
 static unsigned silent, drop_at, retry, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
+static unsigned holds, receipts, uncommitted, restarts;
+static atomic_uint presences;
 static char named_path[160];
+static char released_path[160];
 static atomic_bool user_pin_set;
 static char blank_label[33];
 static atomic_ullong stamp = 5;
@@ -233,6 +241,64 @@ struct exchange {
     struct ch_writer body;
     struct ch_buffer output;
 };
+
+static void note(unsigned type, uint64_t number) {
+    (void)pthread_mutex_lock(&lock);
+    fprintf(notes, "%u %llu\n", type, (unsigned long long)number);
+    fflush(notes);
+    (void)pthread_mutex_unlock(&lock);
+}
+
+static uint64_t committed_of(uint64_t latest) {
+    return latest > uncommitted ? latest - uncommitted : 0;
+}
+
+/* Writes the ReceiptUpdate for a request that accepts one. Returns the flag of the reply. */
+static uint16_t issue_receipt(struct exchange *x) {
+    uint8_t sealed[CH_MAX_RECEIPT_BYTES];
+    struct ch_reader in = x->in;
+    bool destroys = x->type == CH_TYPE_DESTROY_OBJECT;
+    if (receipts == 0 || !(destroys || x->type == CH_TYPE_CLOSE_SESSION)) {
+        return 0;
+    }
+    uint64_t session = ch_get_u64(&in);
+    struct ch_receipt issued = {session, destroys ? ch_get_u64(&in) : 0, {sealed, receipts}};
+    struct ch_committed_version committed = {session, !destroys ? INT64_MAX : uncommitted == 0 ? 0 : committed_of(issued.version)};
+    memset(sealed, (uint8_t)issued.version, receipts);
+    ch_put_receipt_update(&x->body, &(struct ch_receipt_update){{.count = destroys, .items = &issued}, {.count = 1, .items = &committed}});
+    return CH_FLAG_RECEIPT;
+}
+
+static CK_RV answer_receipts(struct exchange *x) {
+    struct ch_present_receipts_request request;
+    struct ch_committed_version committed[CH_MAX_RECEIPTS];
+    struct ch_receipt last = {0};
+    struct ch_reader list;
+    uint32_t sessions = 0;
+    if (receipts == 0) {
+        return CKR_FUNCTION_NOT_SUPPORTED;
+    }
+    ch_get_present_receipts_request(&x->in, &request);
+    bool intact = ch_reader_done(&x->in);
+    ch_reader_init(&list, request.receipts.wire.data, request.receipts.wire.size);
+    for (uint32_t i = 0; i < request.receipts.count; i++) {
+        struct ch_receipt each;
+        ch_get_receipt(&list, &each);
+        bool is_first = i == 0 || each.session != last.session;
+        intact = intact && each.sealed.size == receipts && each.sealed.data[receipts - 1] == (uint8_t)each.version
+            && (is_first || each.version > last.version);
+        sessions += is_first;
+        committed[sessions - 1] = (struct ch_committed_version){each.session, committed_of(each.version)};
+        note(NOTE_RECEIPT, each.version);
+        last = each;
+    }
+    if (!intact && distort == NULL) {
+        fprintf(stderr, "fake: receipts are damaged or out of order\n");
+        abort();
+    }
+    ch_put_present_receipts_reply(&x->body, &(struct ch_present_receipts_reply){{.count = sessions, .items = committed}, request.receipts.count});
+    return CKR_OK;
+}
 
 static void keep_object(struct exchange *x) {
     struct ch_reader in = x->in;
@@ -505,6 +571,7 @@ static CK_RV answer_handshake(struct exchange *x) {
         .max_frame_bytes = CH_MAX_FRAME_BYTES,
         .max_data_bytes = CH_MAX_DATA_BYTES,
         .approved_mode = approved,
+        .presence = receipts == 0 ? 0 : (uint64_t)getpid() << 32 | atomic_fetch_add(&presences, restarts),
     };
     ch_put_handshake_reply(&x->body, &reply);
     return CKR_OK;
@@ -542,6 +609,8 @@ static CK_RV answer(struct exchange *x) {
     switch (x->type) {
         case CH_TYPE_HANDSHAKE:
             return answer_handshake(x);
+        case CH_TYPE_PRESENT_RECEIPTS:
+            return answer_receipts(x);
         case CH_TYPE_GATEWAYS:
             return answer_gateways(x);
         case CH_TYPE_SLOT_LIST:
@@ -627,7 +696,7 @@ static bool reply(int fd, struct exchange *x, CK_RV code, uint16_t flags) {
     ch_put_u64(&out, x->sequence);
     ch_put_u32(&out, (uint32_t)code);
     ch_put_u64(&out, x->type <= CH_TYPE_MECHANISM_LIST ? 0 : atomic_load(&stamp));
-    if (code == CKR_OK && flags == 0) {
+    if (code == CKR_OK) {
         ch_put_raw(&out, (struct ch_bytes){x->body.data, (uint32_t)x->body.size});
     }
     ch_patch_u32(&out, 0, (uint32_t)(out.size - 4));
@@ -653,7 +722,7 @@ static bool serve_frame(int fd, uint8_t *frame, uint32_t size, uint64_t *told) {
     struct exchange x = {.told = told};
     ch_reader_init(&x.in, frame, size);
     x.type = ch_get_u16(&x.in);
-    (void)ch_get_u16(&x.in);
+    bool wants_receipt = (ch_get_u16(&x.in) & CH_REQUEST_RECEIPT) != 0;
     x.sequence = ch_get_u64(&x.in);
     uint64_t oldest = ch_get_u64(&x.in);
     (void)ch_get_u32(&x.in);
@@ -670,10 +739,13 @@ static bool serve_frame(int fd, uint8_t *frame, uint32_t size, uint64_t *told) {
         noted = request.moves;
         *told = request.gateways;
     }
-    (void)pthread_mutex_lock(&lock);
-    fprintf(notes, "%u %llu\n", x.type, (unsigned long long)noted);
-    fflush(notes);
-    (void)pthread_mutex_unlock(&lock);
+    note(x.type, noted);
+    if (wants_receipt) {
+        note(NOTE_WANTS_RECEIPT, x.sequence);
+    }
+    while (x.type == holds && access(released_path, F_OK) != 0) {
+        (void)usleep(1000);
+    }
     if (silent != 0 && number >= silent) {
         pause();
     }
@@ -700,8 +772,9 @@ static bool serve_frame(int fd, uint8_t *frame, uint32_t size, uint64_t *told) {
         forget_operations();
     }
     ch_writer_init(&x.body, NULL, 0, CH_MAX_FRAME_BYTES);
+    uint16_t flags = wants_receipt ? issue_receipt(&x) : 0;
     CK_RV rv = answer(&x);
-    bool sent = reply(fd, &x, rv, 0);
+    bool sent = reply(fd, &x, rv, rv == CKR_OK ? flags : 0);
     ch_writer_wipe(&x.body);
     ch_buffer_free(&x.output);
     return sent;
@@ -735,6 +808,8 @@ static void option(const char *text_of) {
         {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
         {"approved=", &approved}, {"absent=", &absent}, {"closes=", &closes},
+        {"holds=", &holds}, {"receipts=", &receipts},
+        {"uncommitted=", &uncommitted}, {"restarts=", &restarts},
     };
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         size_t length = strlen(names[i].name);
@@ -754,6 +829,7 @@ int main(int argc, char **argv) {
     }
     notes = fopen(argv[2], "a");
     snprintf(named_path, sizeof named_path, "%s.named", argv[1]);
+    snprintf(released_path, sizeof released_path, "%s.released", argv[1]);
     int server = socket(AF_UNIX, SOCK_STREAM, 0);
     snprintf(address.sun_path, sizeof address.sun_path, "%s", argv[1]);
     unlink(argv[1]);

@@ -44,8 +44,8 @@ static void change(uint8_t *frame, size_t size) {
 }
 
 static void *serve(void *unused) {
-    char *arguments[] = {"fake_gateway", socket_path, notes_path, NULL};
-    (void)fake_gateway(3, arguments);
+    char *arguments[] = {"fake_gateway", socket_path, notes_path, "receipts=8", "uncommitted=1", NULL};
+    (void)fake_gateway(5, arguments);
     return unused;
 }
 
@@ -145,6 +145,15 @@ static void restores_a_state(CK_SESSION_HANDLE session) {
     (void)C_DigestFinal(session, out, &size);
 }
 
+/* Collects receipts and moves, so that the next call presents them. */
+static void destroys(CK_SESSION_HANDLE session) {
+    struct ch_library *library = ch_enter();
+    (void)C_DestroyObject(session, 2);
+    (void)C_DestroyObject(session, 3);
+    ch_count_move(&library->gateways);
+    ch_leave(library);
+}
+
 static void generates(CK_SESSION_HANDLE session) {
     CK_MECHANISM pairs = {CKM_EC_KEY_PAIR_GEN, NULL, 0}, aes = {CKM_AES_KEY_GEN, NULL, 0};
     CK_OBJECT_HANDLE one = 0, two = 0;
@@ -154,6 +163,7 @@ static void generates(CK_SESSION_HANDLE session) {
     (void)C_GenerateKey(session, &aes, NULL, 0, &one);
     (void)C_AsyncJoin(session, (CK_UTF8CHAR *)"C_Sign", take(&calls), out, take(&calls));
     (void)C_AsyncComplete(session, (CK_UTF8CHAR *)"C_Sign", &result);
+    destroys(session);
     (void)C_GenerateRandom(session, out, take(&calls));
 }
 

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <sys/types.h>
 
+#include "fake_notes.h"
 #include "pkcs11.h"
 #include "wire_messages.h"
 
@@ -72,6 +73,7 @@ extern const struct test async_tests[];
 extern const struct test validation_tests[];
 extern const struct test secure_tests[];
 extern const struct test gateways_tests[];
+extern const struct test receipts_tests[];
 
 /* Starts node 0..4 with these options, separated by blanks; returns when it accepts connections. */
 pid_t start_node(unsigned node, const char *options);

@@ -19,6 +19,7 @@
 #include "facts.h"
 #include "gateways.h"
 #include "pkcs11.h"
+#include "receipts.h"
 #include "session.h"
 #include "slot.h"
 #include "wire_messages.h"
@@ -36,6 +37,7 @@ struct ch_library {
     struct ch_identity identity;
     struct ch_connection connections[CH_MAX_CONNECTIONS];
     struct ch_gateways gateways;
+    struct ch_receipts receipts;
     /* Addresses of remote gateways, by gateway index, and the TLS context. NULL unless certificates are configured. */
     struct ch_remote *remotes;
     struct ch_secure_context *secure;

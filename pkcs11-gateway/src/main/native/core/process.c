@@ -164,6 +164,7 @@ static void library_free(struct ch_library *library) {
     ch_secure_context_free(library->secure);
     ch_remotes_free(library->remotes);
     ch_gateways_free(&library->gateways);
+    ch_receipts_free(&library->receipts);
     ch_sessions_free(&library->sessions);
     ch_slots_free(&library->slots);
     ch_facts_free(&library->facts);
@@ -198,6 +199,7 @@ static struct ch_library *library_new(struct ch_process *process) {
     ch_connections_init(library->connections);
     ch_config_load(&library->config, parent == NULL ? NULL : &parent->config);
     ch_gateways_init(&library->gateways, &library->config);
+    ch_receipts_init(&library->receipts);
     ch_identity_init(&library->identity);
     ch_sessions_init(&library->sessions);
     ch_slots_init(&library->slots);

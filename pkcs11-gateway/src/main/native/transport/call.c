@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "log.h"
+#include "presentation.h"
 
 /* Backoff before a retry. It doubles each time, up to the limit. */
 #define FIRST_PAUSE_MS 5
@@ -23,6 +24,7 @@
 /* The oldest unanswered request number is recomputed once per this many calls. */
 #define OLDEST_EVERY 64
 
+#define TYPE_AND_FLAGS_AT 4
 #define SEQUENCE_AT 8
 #define OLDEST_AT 16
 #define DEADLINE_AT 24
@@ -48,8 +50,10 @@ static bool take_number(struct ch_library *library, struct ch_attempt *attempt) 
     return false;
 }
 
-static uint64_t oldest_unanswered(struct ch_library *library, uint64_t sequence) {
-    if (sequence % OLDEST_EVERY != 0) {
+/* A search needs the exact number: it waits for the commit of every change whose receipt may not have arrived. */
+static uint64_t oldest_unanswered(const struct ch_attempt *attempt) {
+    struct ch_library *library = attempt->call->library;
+    if (attempt->sequence % OLDEST_EVERY != 0 && attempt->call->type != CH_TYPE_FIND_OBJECTS) {
         uint64_t known = atomic_load_explicit(&library->oldest, memory_order_relaxed);
         return known == 0 ? 1 : known;
     }
@@ -171,6 +175,7 @@ static enum verdict classify_reply(struct ch_attempt *attempt, unsigned node) {
         if ((attempt->header.flags & CH_FLAG_RULE) != 0) {
             log_rule(attempt, node);
         }
+        attempt->may_miss_receipt &= attempt->header.code == CKR_DEVICE_ERROR;
         return ANSWERED;
     }
     call->reply.size = 0;
@@ -189,10 +194,24 @@ static enum verdict classify_reply(struct ch_attempt *attempt, unsigned node) {
     return AGAIN_AFTER_PAUSE;
 }
 
+static enum ch_transfer transmit(struct ch_attempt *attempt) {
+    struct ch_call *call = attempt->call;
+    uint64_t now = ch_now();
+    uint64_t end = attempt->effort == CH_LONG ? attempt->latest : attempt->deadline;
+    attempt->wants_receipt = ch_wants_receipt(attempt);
+    if (attempt->wants_receipt) {
+        attempt->may_miss_receipt = true;
+        attempt->receipt_route = attempt->connection->route;
+    }
+    ch_patch_u32(&call->out, TYPE_AND_FLAGS_AT, call->type | (attempt->wants_receipt ? CH_REQUEST_RECEIPT << 16 : 0));
+    ch_patch_u32(&call->out, DEADLINE_AT, end > now ? (uint32_t)(end - now) : 1);
+    call->reply.size = 0;
+    return ch_connection_send(attempt->connection, call->out.data, call->out.size);
+}
+
 /* Sends the request on an exclusive connection. attempt->connection is NULL afterwards if no node was reachable. */
 static enum ch_transfer send_request(struct ch_attempt *attempt) {
-    struct ch_call *call = attempt->call;
-    struct ch_library *library = call->library;
+    struct ch_library *library = attempt->call->library;
     attempt->fresh = false;
     attempt->connection = ch_connection_take(library, attempt->deadline, &attempt->fresh);
     if (attempt->connection == NULL) {
@@ -202,17 +221,53 @@ static enum ch_transfer send_request(struct ch_attempt *attempt) {
     if (atomic_load_explicit(&library->outage, memory_order_relaxed)) {
         atomic_store(&library->outage, false);
     }
-    uint64_t now = ch_now();
-    uint64_t end = attempt->effort == CH_LONG ? attempt->latest : attempt->deadline;
-    ch_patch_u32(&call->out, DEADLINE_AT, end > now ? (uint32_t)(end - now) : 1);
-    call->reply.size = 0;
-    return ch_connection_send(attempt->connection, call->out.data, call->out.size);
+    enum ch_transfer presented = ch_present_receipts(attempt);
+    return presented == CH_DONE ? transmit(attempt) : presented;
 }
 
 static bool matches_request(struct ch_attempt *attempt) {
     struct ch_call *call = attempt->call;
-    return ch_read_reply_header(call->reply.data, call->reply.size, &attempt->header, &call->body)
+    bool matches = ch_read_reply_header(call->reply.data, call->reply.size, &attempt->header, &call->body)
         && attempt->header.type == call->type && attempt->header.sequence == attempt->sequence;
+    if (!matches) {
+        ch_log(&call->library->config, "%s: reply does not match the request", ch_gateway_name(call->library, attempt->connection->node));
+    }
+    return matches;
+}
+
+enum ch_transfer ch_call_before(struct ch_attempt *attempt, struct ch_call *call) {
+    struct ch_attempt other = {.call = call, .effort = CH_SLOW, .deadline = attempt->deadline, .connection = attempt->connection};
+    if (!ch_finish_frame(&call->out)) {
+        return CH_BROKEN; /* out of memory */
+    }
+    other.sequence = atomic_fetch_add(&call->library->sequence, 1) + 1;
+    patch_u64(&call->out, SEQUENCE_AT, other.sequence);
+    enum ch_transfer result = transmit(&other);
+    result = result == CH_DONE ? wait_for_reply(&other) : result;
+    if (result == CH_DONE && !matches_request(&other)) {
+        return CH_BROKEN;
+    }
+    attempt->header = other.header;
+    return result;
+}
+
+/*
+ * A node that asks for a retry has done nothing, so a late reply of this kind is no move. If calls still go to this
+ * node, the reply may only mean that the connection is from before a move.
+ */
+static enum verdict settle_reply(struct ch_attempt *attempt, struct ch_connection *connection) {
+    struct ch_library *library = attempt->call->library;
+    unsigned node = connection->node;
+    unsigned long long route = atomic_load(&library->gateways.route);
+    if ((attempt->header.flags & CH_FLAG_RETRY) != 0 && connection->route != route) {
+        ch_connection_drop(library, connection);
+        return ch_gateway_of(route) == node ? AGAIN : classify_reply(attempt, node);
+    }
+    if ((attempt->header.flags & CH_FLAG_GATEWAYS) != 0) {
+        ch_gateways_fetch(library, connection);
+    }
+    ch_connection_release(library, connection);
+    return classify_reply(attempt, node);
 }
 
 /* Releases the connection and classifies the outcome of the attempt. */
@@ -225,19 +280,17 @@ static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) 
         return attempt->unreachable % ch_gateways_count(library) == 0 ? AGAIN_AFTER_PAUSE : AGAIN;
     }
     unsigned node = connection->node;
-    attempt->connection = NULL;
-    if (result == CH_DONE && !matches_request(attempt)) {
-        ch_log(&library->config, "%s: reply does not match the request", ch_gateway_name(library, node));
-        result = CH_BROKEN;
-    }
     if (result == CH_DONE) {
-        if ((attempt->header.flags & CH_FLAG_GATEWAYS) != 0) {
-            ch_gateways_fetch(library, connection);
-        }
-        ch_connection_release(library, connection);
-        return classify_reply(attempt, node);
+        result = matches_request(attempt) ? ch_accept_receipt(attempt) : CH_BROKEN;
+    }
+    attempt->connection = NULL;
+    if (result == CH_DONE || result == CH_REFUSED) {
+        return settle_reply(attempt, connection);
     }
     ch_connection_drop(library, connection);
+    if (result == CH_REPEAT) {
+        return AGAIN;
+    }
     if (result == CH_TIMEOUT) {
         attempt->unavailable++;
         ch_gateway_failed(library, node, "does not answer");
@@ -323,13 +376,25 @@ static CK_RV prepare(struct ch_attempt *attempt, struct ch_call *call, enum ch_e
         return CKR_DEVICE_ERROR; /* more calls at once than CH_MAX_CALLS */
     }
     patch_u64(&call->out, SEQUENCE_AT, attempt->sequence);
-    patch_u64(&call->out, OLDEST_AT, oldest_unanswered(library, attempt->sequence));
+    patch_u64(&call->out, OLDEST_AT, oldest_unanswered(attempt));
     return CKR_OK;
+}
+
+/*
+ * Nodes assume that the process has the receipts of all requests before its oldest unanswered one. If one may be missing,
+ * a move makes the node commit or discard that change before the application can see it.
+ */
+static void release_number(struct ch_attempt *attempt) {
+    struct ch_library *library = attempt->call->library;
+    if (attempt->may_miss_receipt && attempt->receipt_route == atomic_load(&library->gateways.route)) {
+        ch_count_move(&library->gateways);
+    }
+    atomic_store(&library->in_flight[attempt->entry], 0);
 }
 
 static CK_RV conclude(struct ch_attempt *attempt, uint32_t slot, CK_RV rv) {
     struct ch_library *library = attempt->call->library;
-    atomic_store(&library->in_flight[attempt->entry], 0);
+    release_number(attempt);
     if (rv != CH_LOST && slot != CH_NO_SLOT && attempt->header.stamp != 0) {
         ch_slot_stamped(&library->slots, slot, attempt->header.stamp);
     }
@@ -390,7 +455,7 @@ void ch_call_drop(struct ch_attempt *attempt) {
     if (attempt->connection != NULL) {
         ch_connection_drop(library, attempt->connection);
     }
-    atomic_store(&library->in_flight[attempt->entry], 0);
+    release_number(attempt);
 }
 
 CK_RV ch_call_finish(struct ch_call *call, enum ch_effort effort, uint32_t slot) {

@@ -46,6 +46,9 @@ struct ch_attempt {
     unsigned unavailable;    /* consecutive nodes that were unreachable, timed out or had no majority */
     CK_RV no_majority;    /* the code returned by a node without a majority, or CKR_OK */
     struct ch_reply_header header;
+    bool wants_receipt;    /* the latest attempt carries CH_REQUEST_RECEIPT */
+    bool may_miss_receipt; /* some attempt carried it, and no reply has told the result */
+    unsigned long long receipt_route; /* of the latest attempt that carried it */
     unsigned probes;   /* successful probes of the node while this connection is silent */
     unsigned max_probes;       /* probes after which the request is resent on a new connection */
     /* For asynchronous calls: when the call was last polled, and when its node was last known to be alive. */
@@ -75,6 +78,12 @@ CK_RV ch_call_start(struct ch_call *call, struct ch_attempt *attempt);
 CK_RV ch_call_poll(struct ch_attempt *attempt, uint32_t wait_ms, uint32_t slot);
 /* Abandons a started call that has not been answered. */
 void ch_call_drop(struct ch_attempt *attempt);
+
+/*
+ * Sends another request once, on the attempt's connection and within its deadline. After CH_DONE, attempt->header and
+ * call->body hold the reply.
+ */
+enum ch_transfer ch_call_before(struct ch_attempt *attempt, struct ch_call *call);
 
 /* Sends a request with an empty reply and ends the call. */
 CK_RV ch_call_finish(struct ch_call *call, enum ch_effort effort, uint32_t slot);

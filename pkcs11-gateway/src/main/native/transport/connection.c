@@ -227,7 +227,7 @@ void ch_connection_release(struct ch_library *library, struct ch_connection *con
         return;
     }
     if (ch_gateway_of(route) != connection->node) {
-        (void)atomic_fetch_add(&library->gateways.route, CH_MAX_KNOWN); /* counts a move, keeps the gateway */
+        ch_count_move(&library->gateways);
     }
     ch_connection_drop(library, connection);
 }

@@ -31,6 +31,8 @@ struct ch_connection {
     unsigned long long route; /* the gateway route when opened; the handshake sends its move count */
     unsigned node; /* the index of its gateway */
     unsigned failures; /* the node's failure count when the connection was opened */
+    uint64_t presence;   /* from the handshake; 0 if the gateway does not know receipts */
+    uint64_t generation; /* see receipts.h; 0 before the first request */
     uint32_t timeout_ms;
     uint32_t spin_limit_us; /* 0 for a remote gateway, which never answers in time */
     struct ch_spin spin;
@@ -64,6 +66,8 @@ enum ch_transfer {
     CH_DONE,
     CH_BROKEN, /* closed, or malformed data */
     CH_TIMEOUT, /* any partial data is kept */
+    CH_REFUSED, /* the request was not sent, because the node refused the receipts */
+    CH_REPEAT,  /* the request must be sent on another connection; the node has not failed */
 };
 
 void ch_connections_init(struct ch_connection *connections);

@@ -18,6 +18,11 @@
 #define CH_FLAG_GATEWAYS 4U
 /* A key rule rejected the request. Its name follows the header, as text. */
 #define CH_FLAG_RULE 8U
+/* A ReceiptUpdate follows the header, before the body. */
+#define CH_FLAG_RECEIPT 16U
+
+/* Request flag: the reply may carry a receipt instead of waiting for the commit. */
+#define CH_REQUEST_RECEIPT 1U
 
 struct ch_reply_header {
     uint16_t type;

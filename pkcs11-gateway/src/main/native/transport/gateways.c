@@ -63,6 +63,10 @@ void ch_gateway_leave(struct ch_library *library, unsigned gateway, const char *
     }
 }
 
+void ch_count_move(struct ch_gateways *gateways) {
+    (void)atomic_fetch_add(&gateways->route, CH_MAX_KNOWN);
+}
+
 void ch_gateway_failed(struct ch_library *library, unsigned gateway, const char *how) {
     (void)atomic_fetch_add(&library->gateways.failures[gateway], 1);
     ch_gateway_leave(library, gateway, how);

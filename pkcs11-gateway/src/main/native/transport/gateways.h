@@ -47,6 +47,8 @@ unsigned ch_gateways_count(const struct ch_library *library);
 unsigned ch_gateway_of(unsigned long long route);
 /* Moves calls to the next gateway, if they still go to this one. */
 void ch_gateway_leave(struct ch_library *library, unsigned gateway, const char *why);
+/* Counts a move and keeps the gateway, whose node then takes the sessions over again. */
+void ch_count_move(struct ch_gateways *gateways);
 /* Like ch_gateway_leave, and stops reusing the gateway's connections. */
 void ch_gateway_failed(struct ch_library *library, unsigned gateway, const char *how);
 

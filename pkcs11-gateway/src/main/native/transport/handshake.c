@@ -52,7 +52,8 @@ static void forget(struct ch_identity *identity, uint64_t version) {
     (void)pthread_mutex_unlock(&identity->lock);
 }
 
-static bool accept_reply(struct ch_library *library, struct ch_reply *incoming, const struct ch_credentials *mine, const char *node) {
+static bool accept_reply(struct ch_library *library, struct ch_reply *incoming, const struct ch_credentials *mine, struct ch_connection *connection) {
+    const char *node = ch_gateway_name(library, connection->node);
     struct ch_reply_header header;
     struct ch_reader in;
     struct ch_handshake_reply reply;
@@ -76,6 +77,8 @@ static bool accept_reply(struct ch_library *library, struct ch_reply *incoming, 
         ch_warn(&library->config, "%s is in approved mode, and the integrity of this library was not checked: its .hmac file is missing", node);
     }
     remember(&library->identity, &reply);
+    connection->presence = reply.presence;
+    connection->generation = 0;
     return true;
 }
 
@@ -113,7 +116,7 @@ static bool exchange(struct ch_library *library, struct ch_connection *connectio
     ch_put_handshake_request(&out, &request);
     bool accepted = ch_finish_frame(&out) && ch_connection_send(connection, out.data, out.size) == CH_DONE
         && ch_connection_receive(connection, &reply, library->config.connect_timeout_ms) == CH_DONE
-        && accept_reply(library, &reply, &mine, ch_gateway_name(library, connection->node));
+        && accept_reply(library, &reply, &mine, connection);
     ch_writer_wipe(&out);
     ch_reply_wipe(&reply);
     explicit_bzero(&mine, sizeof mine);

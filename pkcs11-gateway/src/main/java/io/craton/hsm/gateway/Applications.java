@@ -2,6 +2,7 @@ package io.craton.hsm.gateway;
 
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.id.ApplicationId;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,9 @@ final class Applications {
         final Peer owner;
         int connections;
 
+        /** Changes when the application connects after a time without any connection. */
+        long number;
+
         /** When the last connection closed. Valid only while there is no connection. */
         long disconnectedAt;
 
@@ -49,6 +53,9 @@ final class Applications {
     private final long graceNanos;
     private final Map<ApplicationId, Presence> present = new HashMap<>();
 
+    /** Starts at random, so that the numbers differ from those before a restart. */
+    private long presences = new SecureRandom().nextLong(Long.MAX_VALUE / 2);
+
     Applications(Duration grace) {
         this.graceNanos = grace.toNanos();
     }
@@ -56,11 +63,16 @@ final class Applications {
     /**
      * @param owner the peer that the process belongs to
      * @param mayRun whether the process may still be running; false only if it is known to have ended
+     * @return the number of the application's presence, which is never 0. As long as it stays the same, this node has
+     *     kept the application's sessions, so the client need not present its receipts again
      */
-    synchronized void connected(ApplicationId application, Peer owner, BooleanSupplier mayRun) {
+    synchronized long connected(ApplicationId application, Peer owner, BooleanSupplier mayRun) {
         Presence presence = present.computeIfAbsent(application, id -> new Presence(owner));
-        presence.connections++;
+        if (presence.connections++ == 0) {
+            presence.number = ++presences;
+        }
         presence.mayRun = mayRun;
+        return presence.number;
     }
 
     /** Marks the application as ended, even if it still has connections. */

@@ -179,11 +179,11 @@ final class Connection implements Runnable {
     private boolean finishHandshake(
             RequestHeader header, HandshakeHandler.Result result, long process, FrameSender sender) throws IOException {
         return switch (result) {
-            case HandshakeHandler.Result.Accepted(ApplicationId peer, SlotSet slots, Reply.Handshake reply) -> {
+            case HandshakeHandler.Result.Accepted(ApplicationId peer, SlotSet slots, var reply) -> {
                 application = peer;
                 dispatcher = service.dispatcher(slots);
-                service.applications().connected(peer, quota().owner(), () -> client.mayRun(process));
-                send(header, new WireResult(Ckr.OK, 0, reply), sender);
+                long presence = service.applications().connected(peer, quota().owner(), () -> client.mayRun(process));
+                send(header, new WireResult(Ckr.OK, 0, reply.apply(presence)), sender);
                 progress.handshakeDone();
                 yield true;
             }
@@ -287,6 +287,9 @@ final class Connection implements Runnable {
                 moves,
                 RequestContent.of(request),
                 new RetryMark());
+        if ((header.flags() & RequestHeader.RECEIPT) != 0) {
+            call.receipts().accept();
+        }
         return request instanceof Request.OpenSession
                 ? service.openSession(quota(), call.request(), () -> answering.answer(call, request))
                 : answering.answer(call, request);
@@ -306,7 +309,7 @@ final class Connection implements Runnable {
         try {
             KeyRule rule = answer.rule();
             if (rule == null) {
-                Frames.write(out, replyHeader(to, answer), answer.body());
+                Frames.write(out, replyHeader(to, answer), answer.receipts(), answer.body());
             } else {
                 Frames.writeRejection(out, replyHeader(to, answer), rule.label());
             }

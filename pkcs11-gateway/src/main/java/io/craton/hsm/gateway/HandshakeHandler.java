@@ -13,6 +13,7 @@ import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
+import java.util.function.LongFunction;
 
 /** Handles the handshake: identifies the application and negotiates the protocol version. Thread-safe. */
 final class HandshakeHandler {
@@ -26,8 +27,13 @@ final class HandshakeHandler {
 
     /** The result of a handshake. */
     sealed interface Result {
-        /** The peer is accepted as {@code application}, with access to {@code slots}. */
-        record Accepted(ApplicationId application, SlotSet slots, Reply.Handshake reply) implements Result {}
+        /**
+         * The peer is accepted as {@code application}, with access to {@code slots}.
+         *
+         * @param reply the reply for a {@linkplain Applications#connected presence}
+         */
+        record Accepted(ApplicationId application, SlotSet slots, LongFunction<Reply.Handshake> reply)
+                implements Result {}
 
         /** The peer gets this code and these {@link ReplyHeader} flags, and the connection is closed. */
         record Refusal(long code, int flags) implements Result {
@@ -64,14 +70,15 @@ final class HandshakeHandler {
         return new Result.Accepted(
                 ticket.application(),
                 slots,
-                new Reply.Handshake(
+                presence -> new Reply.Handshake(
                         version,
                         Slice.of(ticket.application().value().toByteArray()),
                         Slice.of(ticket.proof().toByteArray()),
                         settings.node(),
                         settings.maxFrameBytes(),
                         Wire.MAX_DATA_BYTES,
-                        settings.approvedMode() ? 1 : 0));
+                        settings.approvedMode() ? 1 : 0,
+                        presence));
     }
 
     private static Octets octets(Slice slice) {

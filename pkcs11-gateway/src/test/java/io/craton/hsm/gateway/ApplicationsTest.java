@@ -119,4 +119,16 @@ class ApplicationsTest {
         assertThat(applications.takeGone(GRACE)).containsExactly(ONE);
         assertThat(applications.count()).isOne();
     }
+
+    @Test
+    void aPresenceLastsAsLongAsSomeConnectionIsOpen() {
+        long first = applications.connected(ONE, OWNER, () -> true);
+        assertThat(applications.connected(ONE, OWNER, () -> true)).isPositive().isEqualTo(first);
+        applications.disconnected(ONE, 0);
+        applications.disconnected(ONE, 0);
+        assertThat(applications.connected(ONE, OWNER, () -> true)).isNotEqualTo(first);
+
+        Applications restarted = new Applications(Duration.ZERO);
+        assertThat(restarted.connected(ONE, OWNER, () -> true)).isNotEqualTo(first);
+    }
 }

@@ -12,7 +12,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.core.session.CommittedVersion;
+import io.craton.hsm.core.session.PresentedReceipts;
 import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.session.SessionLimits;
 import java.util.List;
@@ -147,7 +147,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * @param receipts at most {@link SessionLimits#MAX_PRESENTED_RECEIPTS}; of each session, none that is older than
      *     one presented before
      */
-    record PresentReceipts(List<Receipt> receipts) implements HsmRequest<List<CommittedVersion>> {}
+    record PresentReceipts(List<Receipt> receipts) implements HsmRequest<PresentedReceipts> {}
 
     // Key management
 

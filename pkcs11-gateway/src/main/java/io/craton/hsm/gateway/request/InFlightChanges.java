@@ -38,6 +38,11 @@ final class InFlightChanges {
             WireResult answer = await(first, call);
             boolean ranOutOfTime =
                     answer.code() == Ckr.DEVICE_ERROR && first.call().remainingNanos() == 0;
+            // The first attempt may predate a move, which voids its receipt. Executed again, the change is committed.
+            boolean isUncommitted = first.call().receipts().receipt().isPresent();
+            if (isUncommitted && answer.code() == Ckr.OK) {
+                continue;
+            }
             if (!ranOutOfTime || call.remainingNanos() == 0) {
                 return answer;
             }

@@ -96,6 +96,7 @@ public final class RequestContent {
                     Request.Ping _,
                     Request.Goodbye _,
                     Request.Gateways _,
+                    Request.PresentReceipts _,
                     Request.SlotList _,
                     Request.TokenInfo _,
                     Request.MechanismList _,

@@ -37,6 +37,7 @@ public final class RequestDispatcher {
 
     private final KeyRequests publicKeys;
     private final OperationRequests operations;
+    private final ReceiptRequests receipts;
     private final SlotSet visible;
     private final InFlightChanges changes;
 
@@ -56,6 +57,7 @@ public final class RequestDispatcher {
         this.publicObjects = new ObjectRequests(hsm, templates.withoutLogin());
         this.publicKeys = new KeyRequests(hsm, templates.withoutLogin());
         this.operations = new OperationRequests(hsm);
+        this.receipts = new ReceiptRequests(hsm);
         this.visible = SlotSet.ALL;
         this.changes = new InFlightChanges();
     }
@@ -71,6 +73,7 @@ public final class RequestDispatcher {
         this.publicObjects = all.publicObjects;
         this.publicKeys = all.publicKeys;
         this.operations = all.operations;
+        this.receipts = all.receipts;
         this.visible = visible;
         this.changes = all.changes;
     }
@@ -85,9 +88,10 @@ public final class RequestDispatcher {
      * returns.
      */
     public WireResult answer(Call call, Request request) {
-        return call.content()
+        WireResult answer = call.content()
                 .map(content -> changes.once(call, content, () -> execute(call, request)))
                 .orElseGet(() -> execute(call, request));
+        return ReceiptRequests.withUpdate(answer, call, request);
     }
 
     private WireResult execute(Call call, Request request) {
@@ -113,6 +117,8 @@ public final class RequestDispatcher {
             case Request.Ping ping -> WireResult.done(new Reply.Ping(), NO_TOKEN);
             case Request.Goodbye goodbye -> WireResult.done(new Reply.Goodbye(), NO_TOKEN);
             case Request.SlotList list -> WireResult.of(slots.list(call, visible), FaultCodes::codeInSession, NO_TOKEN);
+            case Request.PresentReceipts r ->
+                WireResult.of(receipts.present(call, r, this::isVisible), FaultCodes::codeInSession, NO_TOKEN);
             case Request.TokenInfo r -> inSlot(r.slot(), slot -> slots.token(call, slot));
             case Request.MechanismList r -> inSlot(r.slot(), slot -> slots.mechanisms());
             case Request.InitToken r -> inSlot(r.slot(), slot -> slots.init(call, slot, r));
@@ -184,7 +190,7 @@ public final class RequestDispatcher {
 
     private WireResult inSession(long number, Supplier<Outcome<Reply>> action) {
         SessionHandle session = new SessionHandle(number);
-        if (!session.isWellFormed() || !isVisible(session.slot())) {
+        if (!isVisible(session)) {
             return WireResult.refused(FaultCodes.codeOf(Fault.SESSION_HANDLE_INVALID), NO_TOKEN);
         }
         Outcome<Reply> outcome = action.get();
@@ -210,6 +216,10 @@ public final class RequestDispatcher {
     private long stamp(long session) {
         SlotId slot = new SessionHandle(session).slot();
         return isVisible(slot) ? hsm.stamp(slot) : NO_TOKEN;
+    }
+
+    private boolean isVisible(SessionHandle session) {
+        return session.isWellFormed() && isVisible(session.slot());
     }
 
     private boolean isVisible(SlotId slot) {

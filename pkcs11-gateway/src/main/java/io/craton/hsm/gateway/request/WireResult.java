@@ -18,16 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param stamp the token's version stamp, or 0 if there is no token
  * @param body null unless the code is CKR_OK
  * @param rule the key rule that rejected the request, if one did
+ * @param receipts present if and only if the flags include {@link ReplyHeader#RECEIPT}
  */
 public record WireResult(
         long code,
         int flags,
         long stamp,
         @Nullable Reply body,
-        @Nullable KeyRule rule) {
-    /** An answer that names no rule. */
+        @Nullable KeyRule rule,
+        Wire.@Nullable ReceiptUpdate receipts) {
+    /** An answer without a rule or receipts. */
     public WireResult(long code, int flags, long stamp, @Nullable Reply body) {
-        this(code, flags, stamp, body, null);
+        this(code, flags, stamp, body, null, null);
     }
 
     /** A result without flags. */
@@ -57,8 +59,12 @@ public record WireResult(
     /** Adds the violated rule, unless the request failed with a different code. */
     WireResult naming(KeyRule violated) {
         return code == FaultCodes.codeOf(violated.fault())
-                ? new WireResult(code, flags | ReplyHeader.RULE, stamp, body, violated)
+                ? new WireResult(code, flags | ReplyHeader.RULE, stamp, body, violated, receipts)
                 : this;
+    }
+
+    WireResult with(Wire.ReceiptUpdate update) {
+        return new WireResult(code, flags | ReplyHeader.RECEIPT, stamp, body, rule, update);
     }
 
     /** Wipes the sensitive parts of the body after it has been sent: plaintext, key material and random bytes. */
@@ -87,7 +93,7 @@ public record WireResult(
             case Reply.EncapsulateKey _, Reply.DecapsulateKey _ -> {}
             case Reply.Sign _, Reply.SignRecover _, Reply.OperationKey _ -> {}
             case Reply.Verify _, Reply.Encrypt _, Reply.Digest _ -> {}
-            case Reply.CheckUse _, Reply.ValidationFlags _ -> {}
+            case Reply.CheckUse _, Reply.ValidationFlags _, Reply.PresentReceipts _ -> {}
             case Reply.OperationBegin _, Reply.OperationCancel _, Reply.SeedRandom _ -> {}
         }
     }

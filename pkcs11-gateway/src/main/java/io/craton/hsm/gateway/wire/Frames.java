@@ -44,6 +44,12 @@ public final class Frames {
 
     /** Appends a reply; {@code body} is null unless the code is CKR_OK. */
     public static void write(WireWriter out, ReplyHeader header, @Nullable Reply body) {
+        write(out, header, null, body);
+    }
+
+    /** Appends a reply; {@code receipts} is null unless the header has the flag {@link ReplyHeader#RECEIPT}. */
+    public static void write(
+            WireWriter out, ReplyHeader header, Wire.@Nullable ReceiptUpdate receipts, @Nullable Reply body) {
         if ((header.code() == Ckr.OK) != (body != null)) {
             throw new IllegalArgumentException(
                     "a reply must have a body if and only if its code is CKR_OK: " + Ckr.name(header.code()));
@@ -55,6 +61,9 @@ public final class Frames {
         out.u64(header.sequence());
         out.wideU32(header.code());
         out.u64(header.stamp());
+        if (receipts != null) {
+            receipts.encode(out);
+        }
         if (body != null) {
             body.encode(out);
         }

@@ -4,8 +4,8 @@ package io.craton.hsm.gateway.wire;
  * The header of every reply. A body follows only if {@code code} is CKR_OK.
  *
  * @param type the request's type
- * @param flags 0, {@link #RETRY}, {@link #RETRY} with {@link #NO_MAJORITY}, or {@link #RULE}; any of these may be
- *     combined with {@link #GATEWAYS}
+ * @param flags 0, {@link #RETRY}, {@link #RETRY} with {@link #NO_MAJORITY}, {@link #RULE} or {@link #RECEIPT}; any of
+ *     these may be combined with {@link #GATEWAYS}
  * @param sequence the request's number
  * @param code a {@link Ckr} code
  * @param stamp the version stamp of the request's token, or 0 if there is none
@@ -25,6 +25,9 @@ public record ReplyHeader(int type, int flags, long sequence, long code, long st
 
     /** A key rule rejected the request. Its name follows the header, as text. */
     public static final int RULE = 8;
+
+    /** A {@link Wire.ReceiptUpdate} follows the header, before the body. Only for {@link RequestHeader#RECEIPT}. */
+    public static final int RECEIPT = 16;
 
     /** Bytes on the wire, without the frame's length prefix. */
     public static final int BYTES = 2 + 2 + 8 + 4 + 8;

@@ -65,9 +65,10 @@ public final class RequestFuzz {
     private static void answer(
             RequestDispatcher dispatcher, ApplicationId application, long sequence, Request request) {
         Call call = new Call(application, sequence, sequence, System.nanoTime() + PATIENCE_NANOS, 0);
+        call.receipts().accept();
         WireResult answer = dispatcher.answer(call, request);
         ReplyHeader header = new ReplyHeader(request.type(), answer.flags(), sequence, answer.code(), answer.stamp());
-        Frames.write(new WireWriter(), header, answer.body());
+        Frames.write(new WireWriter(), header, answer.receipts(), answer.body());
         answer.wipe();
     }
 }

@@ -21,7 +21,9 @@ final class CheckedLibraryTest {
             "survives_initialize_and_finalize_from_all_threads",
             "finalizes_under_calls_that_nobody_answers",
             "a_wait_for_slots_ends_with_finalize",
-            "uses_no_connection_from_before_a_move");
+            "uses_no_connection_from_before_a_move",
+            "sends_no_request_of_any_thread_before_its_receipts",
+            "discards_a_receipt_from_a_node_it_has_left");
 
     @Test
     void threadSanitizerFindsNoRace() throws Exception {

@@ -6,10 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.session.CommittedVersion;
+import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -69,6 +73,20 @@ class InFlightChangesTest {
                 .isEqualTo(WireResult.refused(Ckr.ARGUMENTS_BAD, 0));
         end.complete(MADE);
         assertThat(first.join()).isEqualTo(MADE);
+    }
+
+    /** Without the receipt the change could be lost, and the receipt may be from before a move. */
+    @Test
+    void executesARepeatAgainIfTheRunningAttemptGotAReceipt() {
+        CompletableFuture<WireResult> end = new CompletableFuture<>();
+        Call first = call(1, Duration.ofMinutes(1));
+        CompletableFuture<WireResult> acknowledged = waiting(first, slow(end));
+        CompletableFuture<WireResult> repeat = waiting(call(1, Duration.ofMinutes(1)), slow(end));
+        SessionHandle session = new SessionHandle(1);
+        first.receipts().set(Optional.of(new Receipt(session, 1, GENERATION)), new CommittedVersion(session, 0));
+        end.complete(MADE);
+        assertThat(List.of(acknowledged.join(), repeat.join())).containsOnly(MADE);
+        assertThat(attempts).hasValue(2);
     }
 
     /** The first attempt timed out, but the retry still has time. */
