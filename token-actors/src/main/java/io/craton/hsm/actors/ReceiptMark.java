@@ -18,6 +18,11 @@ public final class ReceiptMark {
         isAccepted = true;
     }
 
+    /** Makes the request wait for the commit, because a later step depends on it. */
+    public void decline() {
+        isAccepted = false;
+    }
+
     public boolean isAccepted() {
         return isAccepted;
     }

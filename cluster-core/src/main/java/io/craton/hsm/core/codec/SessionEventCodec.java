@@ -2,6 +2,7 @@ package io.craton.hsm.core.codec;
 
 import com.google.protobuf.ByteString;
 import io.craton.hsm.core.codec.proto.PrivateObjectsDestroyedProto;
+import io.craton.hsm.core.codec.proto.SessionChangesMergedProto;
 import io.craton.hsm.core.codec.proto.SessionEndedProto;
 import io.craton.hsm.core.codec.proto.SessionEventProto;
 import io.craton.hsm.core.codec.proto.SessionObjectChangedProto;
@@ -11,9 +12,12 @@ import io.craton.hsm.core.codec.proto.SessionSealedAgainProto;
 import io.craton.hsm.core.codec.proto.SessionTakenOverProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.session.SessionEvent;
+import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.session.SessionRequest;
 import io.craton.hsm.core.token.StoredObject;
 import java.util.List;
+import java.util.Optional;
+import org.pcollections.TreePMap;
 
 /**
  * The persisted format of a {@link SessionEvent}: a {@link SessionEventProto} of version {@value #VERSION} with at most
@@ -61,8 +65,20 @@ public final class SessionEventCodec {
                 proto.setSealedAgain(SessionSealedAgainProto.newBuilder()
                         .addAllObjects(
                                 objects.stream().map(SharedRecords::write).toList()));
+            case SessionEvent.ChangesMerged it -> proto.setChangesMerged(toProto(it));
         }
         return proto.build();
+    }
+
+    private static SessionChangesMergedProto.Builder toProto(SessionEvent.ChangesMerged it) {
+        SessionChangesMergedProto.Builder proto = SessionChangesMergedProto.newBuilder()
+                .setObjectCounter(it.objectCounter())
+                .addAllStored(SharedRecords.writeObjects(it.stored()))
+                .addAllRemoved(it.removed().stream().map(ObjectHandle::value).toList())
+                .addAllResults(SharedRecords.write(it.results()))
+                .setReceipts(SessionStateCodec.write(it.receipts()));
+        it.host().ifPresent(proto::setHost);
+        return proto;
     }
 
     private static SessionEvent fromProto(SessionEventProto proto) {
@@ -86,12 +102,26 @@ public final class SessionEventCodec {
                 yield new SessionEvent.SealedAgain(
                         SharedRecords.readAll(proto.getSealedAgain().getObjectsList()));
             }
+            case CHANGES_MERGED -> event(proto.getChangesMerged());
             case EVENT_NOT_SET -> throw new CorruptRecordException("session event without a type");
         };
     }
 
     private static SessionRequest request(long sequence, ByteString content) {
         return new SessionRequest(SharedRecords.sequence(sequence), SharedRecords.content(content));
+    }
+
+    private static SessionEvent event(SessionChangesMergedProto it) {
+        Check.known(it);
+        Check.that(it.getRemovedCount() <= SessionLimits.MAX_OBJECTS, "removed objects", "count", it.getRemovedCount());
+        return new SessionEvent.ChangesMerged(
+                it.hasHost() ? Optional.of(SharedRecords.node(it.getHost())) : Optional.empty(),
+                Check.within(0, Long.MAX_VALUE, it.getObjectCounter(), "object counter"),
+                List.copyOf(SharedRecords.readObjects(TreePMap.empty(), it.getStoredList(), SessionLimits.MAX_OBJECTS)
+                        .values()),
+                it.getRemovedList().stream().map(SharedRecords::objectHandle).toList(),
+                SharedRecords.readResults(it.getResultsList(), SessionLimits.MAX_RESULTS),
+                SessionStateCodec.read(it.getReceipts()));
     }
 
     private static SessionEvent event(SessionTakenOverProto it) {

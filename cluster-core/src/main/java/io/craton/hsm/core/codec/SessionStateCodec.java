@@ -1,7 +1,9 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.codec.proto.ReceiptStateProto;
 import io.craton.hsm.core.codec.proto.SessionStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.session.SessionState;
 import java.util.Optional;
@@ -34,7 +36,31 @@ public final class SessionStateCodec {
                 .addAllResults(SharedRecords.write(state.results()))
                 .setEnded(state.ended());
         state.host().ifPresent(proto::setHost);
+        state.receipts().ifPresent(receipts -> proto.setReceipts(write(receipts)));
         return proto.build();
+    }
+
+    static ReceiptStateProto write(ReceiptState receipts) {
+        return ReceiptStateProto.newBuilder()
+                .setKey(receipts.key().toByteString())
+                .setMoves(receipts.moves())
+                .setIsIssuing(receipts.isIssuing())
+                .setVersion(receipts.version())
+                .setLastAssigned(receipts.lastAssigned())
+                .setLoggedOutAt(receipts.loggedOutAt())
+                .build();
+    }
+
+    static ReceiptState read(ReceiptStateProto proto) {
+        Check.known(proto);
+        long last = Check.within(0, Long.MAX_VALUE, proto.getLastAssigned(), "last assigned version");
+        return new ReceiptState(
+                Check.octets(proto.getKey(), 1, RecordLimits.MAX_WRAPPED_BYTES, "receipt key"),
+                Check.within(0, Long.MAX_VALUE, proto.getMoves(), "moves"),
+                proto.getIsIssuing(),
+                Check.within(0, last, proto.getVersion(), "version"),
+                last,
+                Check.within(0, last, proto.getLoggedOutAt(), "version at the logout"));
     }
 
     private static SessionState fromProto(SessionStateProto proto) {
@@ -46,7 +72,8 @@ public final class SessionStateCodec {
                 SharedRecords.readObjects(TreePMap.empty(), proto.getObjectsList(), SessionLimits.MAX_OBJECTS),
                 Check.within(0, Long.MAX_VALUE, proto.getObjectCounter(), "object counter"),
                 SharedRecords.readResults(proto.getResultsList(), SessionLimits.MAX_RESULTS),
-                proto.getEnded());
+                proto.getEnded(),
+                proto.hasReceipts() ? Optional.of(read(proto.getReceipts())) : Optional.empty());
         for (ObjectHandle object : state.objects().keySet()) {
             Check.that(
                     object.isSessionObject()

@@ -3,11 +3,19 @@ package io.craton.hsm.core.id;
 /**
  * An object handle: 64 bits, never 0, never reused within its slot, and equal on every node. The low bit distinguishes
  * the two kinds. A token object's handle contains the token's object counter. A session object's handle also contains
- * the counter of its session. The high bit, which no counter reaches, marks built-in objects.
+ * the counter of its session. The high bit, which no counter reaches, marks built-in objects, and session objects in
+ * the wide form: once a session has used up its 24 bits, it gets ten more at the expense of the session's counter.
  */
 public record ObjectHandle(long value) implements Comparable<ObjectHandle> {
     private static final int OBJECT_BITS = 24;
     private static final long MAX_SESSION_OBJECTS = (1L << OBJECT_BITS) - 1;
+    private static final int WIDE_OBJECT_BITS = 34;
+    private static final long MAX_WIDE_SESSION = (1L << (Long.SIZE - 2 - WIDE_OBJECT_BITS)) - 1;
+
+    /** The highest counter that an object of {@code session} can have, in the wide form if the session fits it. */
+    public static long lastCounterOf(SessionHandle session) {
+        return session.counter() <= MAX_WIDE_SESSION ? (1L << WIDE_OBJECT_BITS) - 1 : MAX_SESSION_OBJECTS;
+    }
 
     /** The {@code counter}-th token object (1-based) of a token. */
     public static ObjectHandle ofToken(long counter) {
@@ -19,10 +27,12 @@ public record ObjectHandle(long value) implements Comparable<ObjectHandle> {
 
     /** The {@code counter}-th object (1-based) of {@code session}. */
     public static ObjectHandle ofSession(SessionHandle session, long counter) {
-        if (counter < 1 || counter > MAX_SESSION_OBJECTS) {
+        if (counter < 1 || counter > lastCounterOf(session)) {
             throw new IllegalArgumentException("session object counter out of range: " + counter);
         }
-        return new ObjectHandle((session.counter() << OBJECT_BITS | counter) << 1 | 1);
+        return counter <= MAX_SESSION_OBJECTS
+                ? new ObjectHandle((session.counter() << OBJECT_BITS | counter) << 1 | 1)
+                : new ObjectHandle(Long.MIN_VALUE | (session.counter() << WIDE_OBJECT_BITS | counter) << 1 | 1);
     }
 
     /** The handle of a built-in object. Its number is the same in all versions. */
@@ -40,7 +50,15 @@ public record ObjectHandle(long value) implements Comparable<ObjectHandle> {
 
     /** The session that owns this session object, in {@code slot}. */
     public SessionHandle owner(SlotId slot) {
-        return SessionHandle.of(slot, value >>> (OBJECT_BITS + 1));
+        return SessionHandle.of(slot, sessionCounter());
+    }
+
+    private int objectBits() {
+        return value < 0 ? WIDE_OBJECT_BITS : OBJECT_BITS;
+    }
+
+    private long sessionCounter() {
+        return (value & Long.MAX_VALUE) >>> (objectBits() + 1);
     }
 
     /** Whether the value has the form of a handle. The object need not exist. */
@@ -48,9 +66,8 @@ public record ObjectHandle(long value) implements Comparable<ObjectHandle> {
         if (value == 0) {
             return false;
         }
-        return !isSessionObject()
-                || new SessionHandle(value >>> (OBJECT_BITS + 1) << 8).isWellFormed()
-                        && (value >>> 1 & MAX_SESSION_OBJECTS) != 0;
+        long counter = value >>> 1 & (1L << objectBits()) - 1;
+        return !isSessionObject() || sessionCounter() >= 1 && counter > (value < 0 ? MAX_SESSION_OBJECTS : 0);
     }
 
     @Override

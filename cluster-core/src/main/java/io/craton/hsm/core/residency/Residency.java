@@ -75,6 +75,11 @@ public record Residency(
         return !hasComeFromElsewhere(moves) || listedAt(slot) >= moves;
     }
 
+    /** The application's moves when it last brought a session here. */
+    public long knownMoves() {
+        return Math.max(announcedAt, 0);
+    }
+
     private long listedAt(SlotId slot) {
         return tokens.getOrDefault(slot, NEVER);
     }

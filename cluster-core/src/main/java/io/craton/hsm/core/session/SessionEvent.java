@@ -1,8 +1,11 @@
 package io.craton.hsm.core.session;
 
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.token.RecordedResult;
 import io.craton.hsm.core.token.StoredObject;
 import java.util.List;
+import java.util.Optional;
+import org.pcollections.PSortedMap;
 
 /** A change of a session. {@code request} is the request that caused it. */
 public sealed interface SessionEvent {
@@ -25,4 +28,20 @@ public sealed interface SessionEvent {
      * requests a snapshot.
      */
     record SealedAgain(List<StoredObject> objects) implements SessionEvent {}
+
+    /**
+     * The net effect of any number of changes. A session that has used receipts records its changes in this form, so an
+     * object that is created and destroyed between two writes is never written.
+     *
+     * @param stored the new and changed objects, in the order of their handles
+     * @param results the new results
+     */
+    record ChangesMerged(
+            Optional<String> host,
+            long objectCounter,
+            List<StoredObject> stored,
+            List<ObjectHandle> removed,
+            PSortedMap<Long, RecordedResult> results,
+            ReceiptState receipts)
+            implements SessionEvent {}
 }

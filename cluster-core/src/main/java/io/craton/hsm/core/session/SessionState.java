@@ -17,6 +17,7 @@ import org.pcollections.TreePMap;
  * @param objectCounter the number of the last object created
  * @param results the results of its latest changes, by request sequence
  * @param ended whether all further commands are refused
+ * @param receipts empty until a client accepts a receipt, which needs {@code SESSION_RECEIPTS}
  */
 public record SessionState(
         SessionHandle handle,
@@ -24,10 +25,12 @@ public record SessionState(
         PSortedMap<ObjectHandle, StoredObject> objects,
         long objectCounter,
         PSortedMap<Long, RecordedResult> results,
-        boolean ended) {
+        boolean ended,
+        Optional<ReceiptState> receipts) {
 
     public static SessionState fresh(SessionHandle handle) {
-        return new SessionState(handle, Optional.empty(), TreePMap.empty(), 0, TreePMap.empty(), false);
+        return new SessionState(
+                handle, Optional.empty(), TreePMap.empty(), 0, TreePMap.empty(), false, Optional.empty());
     }
 
     public Optional<StoredObject> object(ObjectHandle object) {
@@ -42,24 +45,37 @@ public record SessionState(
         return results.size() >= SessionLimits.MAX_RESULTS && sequence < results.firstKey();
     }
 
+    /** Whether the session uses receipts, and its present copy was made after a later move of the application. */
+    public boolean isAheadOf(long moves) {
+        return receipts.isPresent() && moves < receipts.get().moves();
+    }
+
     SessionState hostedBy(String node) {
-        return new SessionState(handle, Optional.of(node), objects, objectCounter, results, ended);
+        return new SessionState(handle, Optional.of(node), objects, objectCounter, results, ended, receipts);
     }
 
     SessionState with(PSortedMap<ObjectHandle, StoredObject> changed, long counter) {
-        return new SessionState(handle, host, changed, counter, results, ended);
+        return new SessionState(handle, host, changed, counter, results, ended, receipts);
+    }
+
+    SessionState with(ReceiptState changed) {
+        return new SessionState(handle, host, objects, objectCounter, results, ended, Optional.of(changed));
     }
 
     SessionState withResult(SessionRequest request, Result result) {
-        PSortedMap<Long, RecordedResult> kept =
-                results.plus(request.sequence(), new RecordedResult(result, request.content()));
+        return withResults(results.plus(request.sequence(), new RecordedResult(result, request.content())));
+    }
+
+    SessionState withResults(PSortedMap<Long, RecordedResult> all) {
+        PSortedMap<Long, RecordedResult> kept = all;
         while (kept.size() > SessionLimits.MAX_RESULTS) {
             kept = kept.minus(kept.firstKey());
         }
-        return new SessionState(handle, host, objects, objectCounter, kept, ended);
+        return new SessionState(handle, host, objects, objectCounter, kept, ended, receipts);
     }
 
     SessionState over() {
-        return new SessionState(handle, host, TreePMap.empty(), objectCounter, TreePMap.empty(), true);
+        return new SessionState(
+                handle, host, TreePMap.empty(), objectCounter, TreePMap.empty(), true, Optional.empty());
     }
 }

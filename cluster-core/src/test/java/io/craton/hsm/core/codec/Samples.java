@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionRequest;
 import io.craton.hsm.core.session.SessionState;
@@ -130,11 +131,17 @@ final class Samples {
             new SessionEvent.PrivateObjectsDestroyed(),
             new SessionEvent.Ended(),
             new SessionEvent.SealedAgain(List.of(SESSION_OBJECT)),
-            new SessionEvent.ObjectDestroyed(
-                    new SessionRequest(44, Optional.of(FINGERPRINT)), SESSION_OBJECT.handle()));
+            new SessionEvent.ObjectDestroyed(new SessionRequest(44, Optional.of(FINGERPRINT)), SESSION_OBJECT.handle()),
+            new SessionEvent.ChangesMerged(
+                    Optional.of("node2"),
+                    2_051,
+                    List.of(SESSION_OBJECT),
+                    List.of(ObjectHandle.ofSession(SESSION, 3)),
+                    results(),
+                    new ReceiptState(FINGERPRINT, 2, true, 7, 2_055, 5)));
 
-    static final SessionState SESSION_STATE =
-            new SessionState(SESSION, Optional.of("node2"), objects(SESSION_OBJECT), 3, results(), false);
+    static final SessionState SESSION_STATE = new SessionState(
+            SESSION, Optional.of("node2"), objects(SESSION_OBJECT), 3, results(), false, Optional.empty());
 
     private Samples() {}
 

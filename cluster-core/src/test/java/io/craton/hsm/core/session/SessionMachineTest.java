@@ -160,7 +160,8 @@ final class SessionMachineTest {
                 TreePMap.empty(),
                 SessionLimits.MAX_OBJECTS_EVER - 1,
                 TreePMap.empty(),
-                false);
+                false,
+                Optional.empty());
         assertRefused(last, create(1, false, false), Fault.DEVICE_MEMORY);
         SessionState used = done(last, create(1, false));
         assertThat(used.objects().firstKey().isWellFormed()).isTrue();

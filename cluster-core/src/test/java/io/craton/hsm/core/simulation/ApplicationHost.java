@@ -11,11 +11,11 @@ import io.craton.hsm.core.residency.Residency;
 import io.craton.hsm.core.residency.ResidencyMachine;
 import io.craton.hsm.core.residency.ResidencyMachine.Effect;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
+import io.craton.hsm.core.session.SessionBuffer;
 import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.session.SessionRequest;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
-import io.craton.hsm.core.token.StoredObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,10 +34,12 @@ final class ApplicationHost {
     private final World world;
     private final Node node;
     private final LeaderRequests asks;
+    private final SessionCalls calls;
     private final String incarnation;
     private final ResidencyMachine machine;
     private final Map<ApplicationId, Presence> presences = new HashMap<>();
     private final Map<SessionHandle, SessionCopy> copies = new HashMap<>();
+    private final Map<SessionHandle, SessionCopy> writers = new HashMap<>();
     private final Map<SessionHandle, List<Runnable>> arriving = new HashMap<>();
     private final Map<ApplicationId, Long> connectedUntil = new HashMap<>();
     private final Map<ApplicationId, Integer> announcing = new HashMap<>();
@@ -46,6 +48,7 @@ final class ApplicationHost {
         this.world = world;
         this.node = node;
         this.asks = new LeaderRequests(world, node);
+        this.calls = new SessionCalls(world, node, this);
         this.machine = new ResidencyMachine(world.slots());
         this.incarnation = "n" + node.index() + "/" + world.nextIncarnation();
     }
@@ -92,7 +95,8 @@ final class ApplicationHost {
     }
 
     private void serve(RoamingCall call) {
-        if (world.now() >= call.until()) {
+        if (world.now() >= call.until()
+                || !call.connectedTo().orElse(incarnation).equals(incarnation)) {
             return;
         }
         connectedUntil.merge(call.application(), call.until(), Math::max);
@@ -103,28 +107,39 @@ final class ApplicationHost {
                     if (reply instanceof Reply.Done) {
                         happened(call.application(), new Event.Ended(session));
                     }
-                    answer(call, reply);
+                    calls.answer(call, reply);
                 });
             case RoamingCall.LogIn(SessionHandle session) ->
-                relay(call, new ClientOperation.LogIn(session, true), reply -> answer(call, reply));
+                relay(call, new ClientOperation.LogIn(session, true), reply -> calls.answer(call, reply));
             case RoamingCall.LogOut(SessionHandle session) ->
-                relay(call, new ClientOperation.LogOut(session), reply -> answer(call, reply));
+                relay(call, new ClientOperation.LogOut(session), reply -> {
+                    if (reply instanceof Reply.Done) {
+                        hearOfAll(call, all -> calls.loggedOut(call, all));
+                    } else {
+                        calls.answer(call, reply);
+                    }
+                });
+            case RoamingCall.Present it -> calls.restore(call, it);
             case RoamingCall.CreateKey(SessionHandle session) ->
-                relay(call, new ClientOperation.Create(session, true), reply -> answer(call, reply));
+                relay(call, new ClientOperation.Create(session, true), reply -> calls.answer(call, reply));
             case RoamingCall.Create(SessionHandle session, boolean isPrivate) -> {
                 NewObject object = new NewObject(UID, isPrivate, ATTRIBUTES, Optional.empty());
-                execute(
+                calls.execute(
                         call,
                         session,
                         new SessionCommand.CreateObjects(new SessionRequest(call.sequence()), List.of(object)));
             }
             case RoamingCall.Destroy(SlotId slot, ObjectHandle object) ->
-                execute(
+                calls.execute(
                         call,
                         object.owner(slot),
                         new SessionCommand.DestroyObject(new SessionRequest(call.sequence()), object));
             case RoamingCall.Find(SessionHandle session) ->
-                session(call, session, _ -> hearOfAll(call), fault -> answer(call, new Reply.Refused(fault)));
+                session(
+                        call,
+                        session,
+                        _ -> hearOfAll(call, all -> search(call, all)),
+                        fault -> calls.refuse(call, fault));
         }
     }
 
@@ -142,7 +157,7 @@ final class ApplicationHost {
             } else {
                 happened(application, new Event.Unanswered(residency, call.slot()));
             }
-            answer(call, reply);
+            calls.answer(call, reply);
         });
     }
 
@@ -154,14 +169,11 @@ final class ApplicationHost {
                 told -> told.ifPresent(it -> then.accept(((Message.Replied) it).reply())));
     }
 
-    private void answer(RoamingCall call, Reply reply) {
-        world.tell(new Message.CallAnswer(call, node.index(), incarnation, reply));
-    }
-
-    private void session(
-            RoamingCall call, SessionHandle handle, Consumer<SessionCopy> then, Consumer<Fault> otherwise) {
+    void session(RoamingCall call, SessionHandle handle, Consumer<SessionCopy> then, Consumer<Fault> otherwise) {
         SessionCopy here = copies.get(handle);
-        if (here != null && here.isOpen() && !here.copy().isBehind(call.moves())) {
+        if (here != null && !here.application().equals(call.application())) {
+            otherwise.accept(Fault.SESSION_HANDLE_INVALID);
+        } else if (here != null && here.isOpen() && !here.copy().isBehind(call.moves())) {
             then.accept(here);
         } else if (world.now() < call.until()) {
             arrive(call, handle, then, otherwise);
@@ -217,24 +229,12 @@ final class ApplicationHost {
         });
     }
 
-    /** If the copy stops before it answers, the session is taken over again and the command is retried. */
-    private void execute(RoamingCall call, SessionHandle handle, SessionCommand command) {
-        session(
-                call,
-                handle,
-                here -> here.execute(
-                        command,
-                        answer -> answer.ifPresentOrElse(
-                                outcome -> answer(call, Reply.of(outcome)), () -> execute(call, handle, command))),
-                fault -> answer(call, new Reply.Refused(fault)));
-    }
-
-    private void hearOfAll(RoamingCall call) {
+    private void hearOfAll(RoamingCall call, Consumer<List<SessionCopy>> then) {
         ApplicationId application = call.application();
         if (of(application)
                 .filter(here -> here.knowsAll(call.slot(), call.moves()))
                 .isPresent()) {
-            bringAll(call);
+            bringAll(call, then);
             return;
         }
         attach(
@@ -243,20 +243,20 @@ final class ApplicationHost {
                 (residency, told) -> {
                     if (told instanceof Message.Attached attached) {
                         happened(application, new Event.Listed(residency, call.slot(), call.moves(), attached.all()));
-                        bringAll(call);
+                        bringAll(call, then);
                     }
                 },
                 () -> {});
     }
 
-    private void bringAll(RoamingCall call) {
+    private void bringAll(RoamingCall call, Consumer<List<SessionCopy>> then) {
         List<SessionHandle> missing = of(call.application())
                 .map(here -> here.missing(call.slot(), call.moves()))
                 .orElse(List.of());
         if (missing.isEmpty()) {
-            collect(call, new ArrayList<>(copiesOf(call.application(), call.slot())), new ArrayList<>());
+            collect(call, new ArrayList<>(copiesOf(call.application(), call.slot())), new ArrayList<>(), then);
         } else {
-            session(call, missing.getFirst(), _ -> bringAll(call), _ -> bringAll(call));
+            session(call, missing.getFirst(), _ -> bringAll(call, then), _ -> bringAll(call, then));
         }
     }
 
@@ -268,37 +268,37 @@ final class ApplicationHost {
     }
 
     /** Waits for each copy. A copy that stops in the meantime is looked up again. */
-    private void collect(RoamingCall call, List<SessionCopy> left, List<SessionCopy> ready) {
+    private void collect(
+            RoamingCall call, List<SessionCopy> left, List<SessionCopy> ready, Consumer<List<SessionCopy>> then) {
         if (left.isEmpty()) {
-            asks.ask(
-                    ask -> new Message.ReadLogin(call.slot(), node.index(), ask, call.application()),
-                    told -> told.ifPresent(it -> answer(call, found(ready, ((Message.Login) it).isUser()))));
+            then.accept(ready);
             return;
         }
         SessionCopy next = left.removeLast();
         next.whenReady(lives -> {
+            if (next.isAheadOf(call)) {
+                return;
+            }
             if (lives) {
                 ready.add(next);
-                collect(call, left, ready);
+                collect(call, left, ready, then);
             } else {
                 session(
                         call,
                         next.handle(),
                         again -> {
                             left.add(again);
-                            collect(call, left, ready);
+                            collect(call, left, ready, then);
                         },
-                        _ -> collect(call, left, ready));
+                        _ -> collect(call, left, ready, then));
             }
         });
     }
 
-    private static Reply found(List<SessionCopy> owners, boolean isUser) {
-        return new Reply.Found(owners.stream()
-                .flatMap(owner -> owner.state().objects().values().stream())
-                .filter(object -> isUser || !object.isPrivate())
-                .map(StoredObject::handle)
-                .toList());
+    private void search(RoamingCall call, List<SessionCopy> all) {
+        asks.ask(
+                ask -> new Message.ReadLogin(call.slot(), node.index(), ask, call.application()),
+                told -> told.ifPresent(it -> calls.found(call, all, ((Message.Login) it).isUser())));
     }
 
     /**
@@ -307,7 +307,8 @@ final class ApplicationHost {
      */
     void loggedOut(ApplicationId application) {
         copiesOf(application, World.TOKEN)
-                .forEach(copy -> copy.execute(new SessionCommand.DestroyPrivateObjects(), _ -> {}));
+                .forEach(copy ->
+                        copy.execute(new SessionCommand.DestroyPrivateObjects(), SessionBuffer.Caller.NODE, _ -> {}));
     }
 
     private Optional<Residency> of(ApplicationId application) {
@@ -341,7 +342,7 @@ final class ApplicationHost {
                     started = Optional.of(fresh);
                 }
                 case Effect.TakeOver(SessionHandle session, Residency.Copy copy) -> {
-                    SessionCopy former = copies.get(session);
+                    SessionCopy former = writers.get(session);
                     SessionCopy fresh = host(application, session, copy);
                     if (former == null) {
                         fresh.takeOver();
@@ -353,8 +354,10 @@ final class ApplicationHost {
                 }
                 case Effect.Stop(SessionHandle session) -> {
                     SessionCopy copy = copies.remove(session);
-                    if (copy != null) {
+                    if (copy != null && event.equals(new Event.Left(false))) {
                         copy.leave();
+                    } else if (copy != null) {
+                        copy.discard();
                     }
                 }
                 case Effect.Announce it -> announce(application, it);
@@ -399,6 +402,7 @@ final class ApplicationHost {
     private SessionCopy host(ApplicationId application, SessionHandle handle, Residency.Copy copy) {
         SessionCopy fresh = new SessionCopy(world, node, asks, application, handle, copy, this::stopped);
         copies.put(handle, fresh);
+        writers.put(handle, fresh);
         return fresh;
     }
 
@@ -409,5 +413,6 @@ final class ApplicationHost {
                         ? new Event.Ended(copy.handle())
                         : new Event.Stopped(copy.handle(), copy.copy()));
         copies.remove(copy.handle(), copy);
+        writers.remove(copy.handle(), copy);
     }
 }

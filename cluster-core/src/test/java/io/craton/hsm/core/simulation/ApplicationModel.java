@@ -15,7 +15,8 @@ import java.util.TreeSet;
 
 /**
  * A model of an application's sessions, session objects and login on a token. It checks each answer against everything
- * that was acknowledged before the request. While a removal is unacknowledged, both outcomes are accepted.
+ * that was acknowledged before the request. While a removal is unacknowledged, both outcomes are accepted. An
+ * application that misuses its receipts may lose its objects and undo its destructions, but nothing else.
  */
 final class ApplicationModel {
     private record Owned(boolean isPrivate, long since) {}
@@ -26,12 +27,24 @@ final class ApplicationModel {
     private final Set<ObjectHandle> privateObjects = new HashSet<>();
     private final Map<ObjectHandle, Long> destroyed = new HashMap<>();
     private final Map<SessionHandle, Long> closed = new HashMap<>();
+
+    /** When a search first showed each object. */
+    private final Map<ObjectHandle, Long> seen = new TreeMap<>();
+
+    private final Set<ObjectHandle> unwanted = new HashSet<>();
+
+    /** The private objects that were acknowledged before the logout in progress. */
+    private final Set<ObjectHandle> beforeLogout = new HashSet<>();
+
+    private final Map<ObjectHandle, Long> endedByLogout = new HashMap<>();
+    private final boolean isHonest;
     private boolean loggedIn;
     private boolean loginChanging;
     private long loginSince;
     private long now;
 
-    ApplicationModel(SlotId slot) {
+    ApplicationModel(SlotId slot, boolean isHonest) {
+        this.isHonest = isHonest;
         this.slot = slot;
     }
 
@@ -63,9 +76,17 @@ final class ApplicationModel {
             case RoamingCall.LogOut _ -> {
                 changeLogin();
                 objects.values().removeIf(Owned::isPrivate);
+                beforeLogout.addAll(privateObjects);
             }
-            case RoamingCall.Destroy(SlotId _, ObjectHandle object) -> objects.remove(object);
-            case RoamingCall.Open _, RoamingCall.CreateKey _, RoamingCall.Create _, RoamingCall.Find _ -> {}
+            case RoamingCall.Destroy(SlotId _, ObjectHandle object) -> {
+                objects.remove(object);
+                unwanted.add(object);
+            }
+            case RoamingCall.Open _,
+                    RoamingCall.CreateKey _,
+                    RoamingCall.Create _,
+                    RoamingCall.Find _,
+                    RoamingCall.Present _ -> {}
         }
         return now;
     }
@@ -104,7 +125,12 @@ final class ApplicationModel {
             case RoamingCall.LogOut(SessionHandle session) -> {
                 require(reply instanceof Reply.Done || !sessions.contains(session), "a login was lost", reply);
                 loginIs(!(reply instanceof Reply.Done));
+                if (reply instanceof Reply.Done) {
+                    beforeLogout.forEach(object -> endedByLogout.putIfAbsent(object, now));
+                }
+                beforeLogout.clear();
             }
+            case RoamingCall.Present _ -> {}
             case RoamingCall.CreateKey(SessionHandle session) ->
                 require(
                         reply instanceof Reply.Done || !sessions.contains(session) || !wasLoginSteady(askedAt),
@@ -144,18 +170,45 @@ final class ApplicationModel {
         } else {
             boolean mayBeGone = !sessions.contains(object.owner(slot))
                     || privateObjects.contains(object) && !wasLoginSteady(askedAt);
-            require(mayBeGone, "a session object was lost before it was destroyed", reply);
+            require(mayBeGone || !isHonest, "a session object was lost before it was destroyed", reply);
         }
     }
 
     private void found(Set<ObjectHandle> found, long askedAt) {
         boolean steady = wasLoginSteady(askedAt);
+        if (isHonest) {
+            foundAllKept(found, askedAt, steady);
+        }
+        foundNothingEnded(found, askedAt, steady);
+    }
+
+    private void foundAllKept(Set<ObjectHandle> found, long askedAt, boolean steady) {
         objects.forEach((object, owned) -> require(
                 found.contains(object) || owned.since() > askedAt || owned.isPrivate() && !(steady && loggedIn),
                 "an acknowledged session object was not found",
                 object));
+        seen.forEach((object, since) -> require(
+                found.contains(object)
+                        || since > askedAt
+                        || loginSince > 0 && (!steady || !loggedIn || loginSince > since)
+                        || unwanted.contains(object)
+                        || !sessions.contains(object.owner(slot)),
+                "a session object that a search had shown was lost",
+                object));
         for (ObjectHandle object : found) {
             require(destroyed.getOrDefault(object, askedAt) >= askedAt, "a destroyed session object was found", object);
+            if (steady && sessions.contains(object.owner(slot))) {
+                seen.putIfAbsent(object, now);
+            }
+        }
+    }
+
+    private void foundNothingEnded(Set<ObjectHandle> found, long askedAt, boolean steady) {
+        for (ObjectHandle object : found) {
+            require(
+                    endedByLogout.getOrDefault(object, askedAt) >= askedAt,
+                    "a private session object outlived its login",
+                    object);
             require(
                     closed.getOrDefault(object.owner(slot), askedAt) >= askedAt,
                     "an object of a closed session was found",

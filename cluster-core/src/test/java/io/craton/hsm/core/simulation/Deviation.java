@@ -68,6 +68,22 @@ enum Deviation {
     RESIDENCIES_SHARE_A_NAME(Workload.MOVES, 463),
     /** A node notifies a token only once that an application has left, even if requests are in flight. */
     LEAVE_TAKEN_ONCE(Workload.MOVES, 1),
+    /** The client keeps a receipt from a node that it has left, and does not repeat the request. */
+    LATE_RECEIPT_ACCEPTED(Workload.RECEIPTS, 1),
+    /** The client does not present its receipts to a node that was restarted. */
+    RESTART_UNNOTICED(Workload.RECEIPTS, 1),
+    /** A request from before a move takes the session back, or changes it before the receipts are presented. */
+    OUTDATED_REQUEST_SERVED(Workload.RECEIPTS, 1),
+    /** A search shows a change whose receipt may never reach the client. */
+    DOUBT_IGNORED(Workload.RECEIPTS, 1),
+    /** A copy with open receipts stops when a write fails. */
+    FAILED_WRITE_GIVEN_UP(Workload.RECEIPTS, 1),
+    /** The client is told to drop receipts whose changes are not committed. */
+    COMMIT_REPORTED_TOO_SOON(Workload.RECEIPTS, 1),
+    /** A new copy continues with the object numbers that the journal has. */
+    NUMBERS_NOT_SKIPPED(Workload.RECEIPTS, 1),
+    /** A logout skips sessions that have no private objects, although receipts may have some. */
+    RECEIPTS_OUTLIVE_LOGOUT(Workload.RECEIPTS, 1),
     /** The journal accepts writes from any copy of a session. */
     SESSIONS_UNFENCED(Workload.MOVES, 2);
 
@@ -86,6 +102,10 @@ enum Deviation {
     /** The deviations that this workload can expose. */
     static Stream<Deviation> of(Workload workload) {
         return Stream.of(values()).filter(deviation -> deviation.workload == workload);
+    }
+
+    Workload workload() {
+        return workload;
     }
 
     /** The first seed to try. It only saves time. */

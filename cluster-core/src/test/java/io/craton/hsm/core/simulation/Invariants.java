@@ -37,10 +37,14 @@ final class Invariants {
     private final Map<Object, Long> shown = new HashMap<>();
     private final Map<Octets, Set<Long>> encryptions = new HashMap<>();
     private final Set<ApplicationId> ended = new HashSet<>();
+    private final Set<ObjectInSlot> removed = new HashSet<>();
+    private final Map<ObjectInSlot, RequestId> creators = new HashMap<>();
     private final Tally tally = new Tally();
 
     /** @param session empty for the token itself */
     private record Journalled(SlotId slot, Optional<SessionHandle> session) {}
+
+    private record ObjectInSlot(SlotId slot, ObjectHandle object) {}
 
     private record RequestInSession(SessionHandle session, long sequence) {}
 
@@ -104,9 +108,28 @@ final class Invariants {
                 takesEffectOnce(session, it.request().sequence());
             case SessionEvent.ObjectDestroyed it ->
                 takesEffectOnce(session, it.request().sequence());
-            case SessionEvent.TakenOver _ -> tally.takeOvers++;
-            case SessionEvent.PrivateObjectsDestroyed _, SessionEvent.Ended _, SessionEvent.SealedAgain _ -> {}
+            case SessionEvent.ChangesMerged it -> merged(session, it);
+            case SessionEvent.TakenOver _,
+                    SessionEvent.PrivateObjectsDestroyed _,
+                    SessionEvent.Ended _,
+                    SessionEvent.SealedAgain _ -> {}
         }
+    }
+
+    private void merged(SessionHandle session, SessionEvent.ChangesMerged it) {
+        it.results().keySet().forEach(sequence -> takesEffectOnce(session, sequence));
+        it.removed().forEach(object -> removed.add(new ObjectInSlot(session.slot(), object)));
+        it.stored()
+                .forEach(object -> require(
+                        !removed.contains(new ObjectInSlot(session.slot(), object.handle())),
+                        "a session object came back after its removal was committed"));
+    }
+
+    /** A node answers a call with the handle of a new session object. */
+    void handedOut(RoamingCall call, ObjectHandle object) {
+        RequestId request = call.cause().request();
+        RequestId first = creators.putIfAbsent(new ObjectInSlot(call.slot(), object), request);
+        require(first == null || first.equals(request), "a session object's handle was handed out twice");
     }
 
     private void takesEffectOnce(SessionHandle session, long sequence) {

@@ -7,6 +7,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Revocation;
+import io.craton.hsm.core.session.CommittedVersion;
+import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +74,14 @@ sealed interface Message {
     record Call(RoamingCall call) implements ForHost {}
 
     /** To a roaming application, from a node. */
-    record CallAnswer(RoamingCall call, int node, String incarnation, Reply reply) implements Message {}
+    record CallAnswer(
+            RoamingCall call,
+            int node,
+            String incarnation,
+            Reply reply,
+            Optional<Receipt> receipt,
+            Optional<CommittedVersion> committed)
+            implements Message {}
 
     /** A roaming application's request, relayed by its node. */
     record Relayed(SlotId slot, int node, long ask, Request request) implements Question {}

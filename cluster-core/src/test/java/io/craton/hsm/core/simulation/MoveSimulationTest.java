@@ -7,8 +7,8 @@ import io.craton.hsm.core.simulation.World.Workload;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -21,11 +21,12 @@ final class MoveSimulationTest {
             Long.getLong("craton.simulation.seeds", Boolean.getBoolean("craton.long") ? 500 : 100);
     private static final long FIRST_SEED = Long.getLong("craton.simulation.first", 1);
 
-    @Test
-    void losesNothingThatAnApplicationHasWhereverItGoes() {
+    @ParameterizedTest
+    @EnumSource(names = {"MOVES", "RECEIPTS"})
+    void losesNothingThatAnApplicationHasWhereverItGoes(Workload workload) {
         Tally total = new Tally();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            World world = new World(seed, Set.of(), Workload.MOVES);
+            World world = new World(seed, Set.of(), workload);
             runUntil(world, seed, DURATION);
             total.add(world.invariants().tally());
         }
@@ -33,12 +34,17 @@ final class MoveSimulationTest {
         assertThat(total.takeOvers).isGreaterThan(10 * SEEDS);
         assertThat(total.searches).isGreaterThan(30 * SEEDS);
         assertThat(total.departures).isGreaterThan(SEEDS);
+        if (workload == Workload.RECEIPTS) {
+            assertThat(total.receipts).isGreaterThan(10 * SEEDS);
+            assertThat(total.restored).isGreaterThan(SEEDS);
+        }
     }
 
-    @Test
-    void answersEveryRequestAndKeepsNothingOfApplicationsThatAreGone() {
+    @ParameterizedTest
+    @EnumSource(names = {"MOVES", "RECEIPTS"})
+    void answersEveryRequestAndKeepsNothingOfApplicationsThatAreGone(Workload workload) {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 4; seed++) {
-            World world = new World(seed, Set.of(), Workload.MOVES);
+            World world = new World(seed, Set.of(), workload);
             runUntil(world, seed, DURATION);
             partInPeace(world, seed);
         }
@@ -61,7 +67,7 @@ final class MoveSimulationTest {
     @MethodSource("mistakes")
     void noticesTheMistake(Deviation mistake) {
         for (long seed = mistake.likelySeed(); seed < mistake.likelySeed() + 2_000; seed++) {
-            World world = new World(seed, EnumSet.of(mistake), Workload.MOVES);
+            World world = new World(seed, EnumSet.of(mistake), mistake.workload());
             try {
                 world.runUntil(DURATION);
                 if (mistake == Deviation.LEAVE_TAKEN_ONCE) {
@@ -76,7 +82,7 @@ final class MoveSimulationTest {
     }
 
     private static Stream<Deviation> mistakes() {
-        return Deviation.of(Workload.MOVES);
+        return Stream.of(Workload.MOVES, Workload.RECEIPTS).flatMap(Deviation::of);
     }
 
     private static void runUntil(World world, long seed, long end) {

@@ -61,7 +61,9 @@ final class Network {
 
     void toRoamer(RoamingClient roamer, Message.CallAnswer answer) {
         for (int copies = copies(); copies > 0; copies--) {
-            world.after(delay(), () -> roamer.answered(answer));
+            // A receipt that is overtaken by other answers, or by a move, is the interesting case.
+            boolean isHeld = answer.receipt().isPresent() && world.chance(300);
+            world.after(isHeld ? world.between(0, 2 * World.SECOND) : delay(), () -> roamer.answered(answer));
         }
     }
 

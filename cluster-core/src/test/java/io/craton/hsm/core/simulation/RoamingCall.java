@@ -4,7 +4,10 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.token.TokenEvent.Cause;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A roaming application's request as it is sent to one node.
@@ -12,8 +15,10 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
  * @param attempt only the answer to the latest attempt counts
  * @param moves how often the application had switched nodes when it connected to this one
  * @param until the node's deadline for the request
+ * @param connectedTo the node's process, if the client accepts receipts; no other process gets the request
  */
-record RoamingCall(Cause cause, long attempt, long moves, long until, Operation operation) {
+record RoamingCall(
+        Cause cause, long attempt, long moves, long until, Optional<String> connectedTo, Operation operation) {
     sealed interface Operation {
         SlotId slot();
     }
@@ -47,6 +52,8 @@ record RoamingCall(Cause cause, long attempt, long moves, long until, Operation 
     /** Finds the objects of all the application's sessions. */
     record Find(SessionHandle session) implements InSession {}
 
+    record Present(SessionHandle session, List<Receipt> receipts) implements InSession {}
+
     ApplicationId application() {
         return cause.request().application();
     }
@@ -60,6 +67,6 @@ record RoamingCall(Cause cause, long attempt, long moves, long until, Operation 
     }
 
     RoamingCall withMoves(long other) {
-        return new RoamingCall(cause, attempt, other, until, operation);
+        return new RoamingCall(cause, attempt, other, until, connectedTo, operation);
     }
 }

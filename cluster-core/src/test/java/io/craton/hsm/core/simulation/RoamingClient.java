@@ -5,6 +5,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,11 +37,16 @@ final class RoamingClient {
             all.add(node);
             return new Pending(operation, issuedAt, newAttempt, all);
         }
+
+        boolean isPresenting() {
+            return operation instanceof RoamingCall.Present;
+        }
     }
 
     private final World world;
     private final ApplicationId id;
     private final boolean knowsOneNode;
+    private final Optional<ReceiptHolder> receipts;
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
     private final Map<SlotId, ApplicationModel> belongings = new HashMap<>();
     private int at;
@@ -51,11 +57,26 @@ final class RoamingClient {
     /** The run of the node it is at, if it has used a session there since its latest move. */
     private Optional<String> settledIn = Optional.empty();
 
-    RoamingClient(World world, ApplicationId id, boolean knowsOneNode) {
+    /** @param receipts empty for a library that does not accept them */
+    RoamingClient(World world, ApplicationId id, boolean knowsOneNode, Optional<ReceiptHolder> receipts) {
         this.world = world;
         this.id = id;
         this.knowsOneNode = knowsOneNode;
-        world.slots().forEach(slot -> belongings.put(slot, new ApplicationModel(slot)));
+        this.receipts = receipts;
+        world.slots().forEach(slot -> belongings.put(slot, new ApplicationModel(slot, !isMalicious())));
+    }
+
+    private boolean isMalicious() {
+        return receipts.filter(ReceiptHolder::isMalicious).isPresent();
+    }
+
+    /** A malicious client reads everybody's receipts, even those in late answers. */
+    void overhear(Receipt receipt) {
+        receipts.filter(ReceiptHolder::isMalicious).ifPresent(holder -> holder.keep(receipt));
+    }
+
+    boolean isWaitingFor(RoamingCall call) {
+        return id.equals(call.application()) && pending.containsKey(call.sequence());
     }
 
     private ApplicationModel on(SlotId slot) {
@@ -103,6 +124,9 @@ final class RoamingClient {
     private void askRegularly() {
         if (ended) {
             return;
+        }
+        if (isMalicious() && !world.isCalm() && world.chance(100)) {
+            present();
         }
         if (pending.size() < THREADS && !world.isCalm()) {
             RoamingCall.Operation operation = next();
@@ -155,15 +179,25 @@ final class RoamingClient {
     }
 
     private void send(long number) {
+        Optional<String> process =
+                receipts.map(_ -> world.nodes().get(at).host().incarnation());
+        if (process.isPresent() && !ended && receipts.get().connect(moves, process.get())) {
+            present();
+        }
         Pending asked = pending.get(number);
         if (asked == null) {
+            return;
+        }
+        if (!asked.isPresenting() && !isMalicious() && pending.values().stream().anyMatch(Pending::isPresenting)) {
+            pending.put(number, new Pending(asked.operation(), asked.issuedAt(), 0, asked.nodes()));
+            world.after(50 * World.MILLI, () -> send(number));
             return;
         }
         long attempt = world.nextUnique();
         int node = at;
         pending.put(number, asked.sent(attempt, node));
         Cause cause = new Cause(new RequestId(id, number), pending.firstKey());
-        RoamingCall call = new RoamingCall(cause, attempt, moves, world.now() + CALL, asked.operation());
+        RoamingCall call = new RoamingCall(cause, attempt, moves, world.now() + CALL, process, asked.operation());
         world.network().fromClient(node, new Message.Call(call));
         world.after(world.between(600 * World.MILLI, 3 * World.SECOND), () -> {
             Pending now = pending.get(number);
@@ -172,6 +206,15 @@ final class RoamingClient {
                 send(number);
             }
         });
+    }
+
+    /** Other requests wait until the node has these receipts. */
+    private void present() {
+        pending.values().removeIf(Pending::isPresenting);
+        for (RoamingCall.Present request : receipts.orElseThrow().requests()) {
+            pending.put(++sequence, new Pending(request, 0, 0, Set.of()));
+            send(sequence);
+        }
     }
 
     private void leave(int node) {
@@ -206,6 +249,14 @@ final class RoamingClient {
         if (asked == null || asked.attempt() != call.attempt()) {
             return;
         }
+        if (receipts.filter(holder -> holder.isLate(answer, moves)).isPresent()) {
+            send(call.sequence());
+            return;
+        }
+        receipts.ifPresent(holder -> {
+            answer.receipt().ifPresent(holder::keep);
+            answer.committed().ifPresent(holder::drop);
+        });
         pending.remove(call.sequence());
         if (answer.node() != at && !world.deviates(Deviation.LATE_ANSWER_IS_NO_MOVE)) {
             moves++; // the answered change happened after the application arrived at its current node
@@ -227,8 +278,11 @@ final class RoamingClient {
         return !(reply instanceof Reply.Refused)
                 && switch (operation) {
                     case RoamingCall.Open _, RoamingCall.Create _, RoamingCall.Destroy _, RoamingCall.Find _ -> true;
-                    case RoamingCall.Close _, RoamingCall.LogIn _, RoamingCall.LogOut _, RoamingCall.CreateKey _ ->
-                        false;
+                    case RoamingCall.Present _,
+                            RoamingCall.Close _,
+                            RoamingCall.LogIn _,
+                            RoamingCall.LogOut _,
+                            RoamingCall.CreateKey _ -> false;
                 };
     }
 }

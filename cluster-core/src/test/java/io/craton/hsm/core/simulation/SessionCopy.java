@@ -1,33 +1,32 @@
 package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.codec.SessionEventCodec;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.residency.Residency;
+import io.craton.hsm.core.session.CommittedVersion;
+import io.craton.hsm.core.session.Receipt;
+import io.craton.hsm.core.session.ReceiptState;
+import io.craton.hsm.core.session.SessionBuffer;
 import io.craton.hsm.core.session.SessionCommand;
-import io.craton.hsm.core.session.SessionEvent;
-import io.craton.hsm.core.session.SessionMachine;
+import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.session.SessionState;
-import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.Result;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A session's actor on one node, using the real state machine. It reads the journal, writes first, and stops when the
- * journal fences it.
+ * A session's copy on one node, using the real buffer and state machine. It reads the journal, writes first, and stops
+ * when the journal fences it. Callbacks get false or empty if the copy stops first.
  */
 final class SessionCopy {
     private static final long LOOK = 5 * World.MILLI;
 
-    /** @param answer receives empty if the copy stops first */
-    private record Task(SessionCommand command, Consumer<Optional<Outcome<Result>>> answer) {}
+    private record Waiter(long changes, Consumer<Boolean> then) {}
 
     private final World world;
     private final Node node;
@@ -37,13 +36,19 @@ final class SessionCopy {
     private final Residency.Copy copy;
     private final Consumer<SessionCopy> whenStopped;
     private final long writer;
-    private final Deque<Task> tasks = new ArrayDeque<>();
+    private final Deque<Waiter> waiters = new ArrayDeque<>();
+    private final List<Consumer<Boolean>> whenReady = new ArrayList<>();
     private final List<Runnable> whenOver = new ArrayList<>();
-    private SessionState state;
+    private SessionBuffer buffer;
     private long head;
+
+    /** Whether it is reading or writing the journal, or waits for its predecessor. */
     private boolean busy = true;
+
     private boolean ready;
     private boolean leaving;
+    private boolean discarded;
+    private boolean superseded;
     private boolean open = true;
 
     SessionCopy(
@@ -62,7 +67,7 @@ final class SessionCopy {
         this.copy = copy;
         this.whenStopped = whenStopped;
         this.writer = world.nextUnique();
-        this.state = SessionState.fresh(handle);
+        this.buffer = new SessionBuffer(SessionState.fresh(handle), _ -> {});
     }
 
     ApplicationId application() {
@@ -78,112 +83,215 @@ final class SessionCopy {
     }
 
     SessionState state() {
-        return state;
+        return buffer.state();
     }
 
     boolean isOpen() {
         return open;
     }
 
+    /** Whether the call predates a move and must not be answered. */
+    boolean isAheadOf(RoamingCall call) {
+        return superseded || state().isAheadOf(moves(call.moves()));
+    }
+
+    private long moves(long real) {
+        return world.deviates(Deviation.OUTDATED_REQUEST_SERVED)
+                ? Math.max(real, state().receipts().map(ReceiptState::moves).orElse(0L))
+                : real;
+    }
+
+    CommittedVersion committedVersion() {
+        return world.deviates(Deviation.COMMIT_REPORTED_TOO_SOON)
+                ? new CommittedVersion(
+                        handle, state().receipts().map(ReceiptState::version).orElse(0L))
+                : buffer.committedVersion();
+    }
+
     /** Starts with an empty state, which is correct only if nothing was written. */
     void start() {
-        ready = true;
-        node.after(world.between(0, World.MILLI), _ -> next());
+        node.after(world.between(0, World.MILLI), _ -> {
+            becomeReady(true);
+            next();
+        });
     }
 
     void takeOver() {
-        tasks.addFirst(new Task(new SessionCommand.TakeOver("n" + node.index()), _ -> {}));
+        read(journal -> {
+            buffer = new SessionBuffer(
+                    world.deviates(Deviation.NUMBERS_NOT_SKIPPED) ? withoutSkip(journal) : journal, _ -> {});
+            superseded = !buffer.takeOver("n" + node.index(), moves(copy.moves()));
+            if (superseded) {
+                stop();
+            } else {
+                world.invariants().tally().takeOvers++;
+                commit(this::becomeReady);
+                next();
+            }
+        });
+    }
+
+    private static SessionState withoutSkip(SessionState it) {
+        boolean skips = it.receipts().filter(ReceiptState::isIssuing).isPresent();
+        long counter = it.objectCounter() - (skips ? SessionLimits.MAX_OPEN_RECEIPTS : 0);
+        return new SessionState(it.handle(), it.host(), it.objects(), counter, it.results(), false, it.receipts());
+    }
+
+    private void read(Consumer<SessionState> then) {
         asks.ask(
                 ask -> new Message.Barrier(node.index(), ask),
-                told -> told.ifPresentOrElse(it -> read(((Message.Reached) it).applied()), this::stop));
+                told -> told.ifPresentOrElse(it -> read(((Message.Reached) it).applied(), then), this::failed));
     }
 
     /** Reads once the local replica has caught up with the leader. */
-    private void read(int applied) {
+    private void read(int applied, Consumer<SessionState> then) {
         if (node.raft().journal().applied() < applied) {
-            node.after(LOOK, _ -> read(applied));
+            node.after(LOOK, _ -> read(applied, then));
             return;
         }
         Journal.SessionRecord written = node.raft().journal().session(handle);
-        state = written.state();
         head = written.head();
-        next();
+        then.accept(written.state());
     }
 
-    void execute(SessionCommand command, Consumer<Optional<Outcome<Result>>> answer) {
-        if (!open || leaving) {
-            answer.accept(Optional.empty());
-            return;
-        }
-        tasks.add(new Task(command, answer));
-        if (!busy) {
-            next();
-        }
+    private void becomeReady(boolean lives) {
+        ready = lives;
+        List<Consumer<Boolean>> waiting = List.copyOf(whenReady);
+        whenReady.clear();
+        waiting.forEach(this::whenReady);
     }
 
-    /**
-     * Passes true to {@code then} once the state matches the journal and other writers are fenced, or false if the copy
-     * has stopped.
-     */
+    /** Passes true to {@code then} once the state matches the journal and other writers are fenced. */
     void whenReady(Consumer<Boolean> then) {
         if (ready || !open) {
-            then.accept(open);
+            then.accept(open && !leaving);
         } else {
-            node.after(LOOK, _ -> whenReady(then));
+            whenReady.add(then);
+        }
+    }
+
+    void execute(SessionCommand command, SessionBuffer.Caller caller, Consumer<Optional<SessionBuffer.Answer>> then) {
+        whenReady(lives -> {
+            if (!lives) {
+                then.accept(Optional.empty());
+                return;
+            }
+            SessionBuffer.Answer answer = buffer.execute(
+                    command,
+                    new SessionBuffer.Caller(moves(caller.moves()), caller.oldestUnanswered(), caller.receiptKey()));
+            if (answer.needsCommit()) {
+                commit(committed -> then.accept(Optional.of(answer).filter(_ -> committed)));
+            } else {
+                node.after(world.between(50 * World.MILLI, 5 * World.SECOND), _ -> write());
+                then.accept(Optional.of(answer));
+            }
+        });
+    }
+
+    void restore(List<Receipt> receipts, Consumer<Boolean> then) {
+        whenReady(lives -> {
+            if (!lives) {
+                then.accept(false);
+                return;
+            }
+            long before = buffer.allChanges();
+            receipts.stream()
+                    .sorted(Comparator.comparingLong(Receipt::version))
+                    .forEach(receipt -> buffer.restore(new SessionBuffer.VersionedEvent(
+                            receipt.version(),
+                            SessionEventCodec.decode(receipt.sealed().toByteArray()))));
+            world.invariants().tally().restored += buffer.allChanges() - before;
+            if (buffer.isRestoring()) {
+                commit(then);
+            } else {
+                then.accept(true);
+            }
+        });
+    }
+
+    /** Waits until no crash can undo what a search by {@code call} has seen. */
+    void whenCertain(RoamingCall call, Consumer<Boolean> then) {
+        if (buffer.inDoubt(call.cause().oldestUnanswered()).isEmpty() || world.deviates(Deviation.DOUBT_IGNORED)) {
+            then.accept(true);
+        } else {
+            commit(then);
+        }
+    }
+
+    private void commit(Consumer<Boolean> then) {
+        if (buffer.isCommitted() || !open) {
+            then.accept(buffer.isCommitted());
+        } else {
+            waiters.add(new Waiter(buffer.allChanges(), then));
+            write();
         }
     }
 
     private void next() {
         busy = false;
-        if (leaving && tasks.isEmpty()) {
+        while (!waiters.isEmpty() && waiters.getFirst().changes() <= buffer.committedChanges()) {
+            waiters.remove().then().accept(true);
+        }
+        if (!busy && (discarded || leaving && buffer.isCommitted())) {
             stop();
-        }
-        if (open && !tasks.isEmpty()) {
-            busy = true;
-            Task task = tasks.remove();
-            switch (SessionMachine.decide(state, task.command())) {
-                case Decision.Refused<SessionEvent>(Fault fault) -> done(task, Outcome.refused(fault));
-                case Decision.Repeated<SessionEvent>(Result result, boolean _) -> done(task, Outcome.done(result));
-                case Decision.Accepted<SessionEvent>(List<SessionEvent> events, Result result) ->
-                    persist(events, task, result);
-            }
+        } else if (leaving || !waiters.isEmpty()) {
+            write();
         }
     }
 
-    private void done(Task task, Outcome<Result> outcome) {
-        ready = true;
-        task.answer().accept(Optional.of(outcome));
-        next();
-    }
-
-    private void persist(List<SessionEvent> events, Task task, Result result) {
-        if (events.isEmpty()) {
-            done(task, Outcome.done(result));
+    private void write() {
+        if (busy || !open || buffer.isCommitted()) {
             return;
         }
-        List<byte[]> encoded = events.stream().map(SessionEventCodec::encode).toList();
+        busy = true;
+        List<byte[]> encoded =
+                buffer.nextWrite().stream().map(SessionEventCodec::encode).toList();
         LogEntry.Write write =
                 new LogEntry.Write(handle.slot(), Optional.of(handle), writer, LogEntry.ANY_TERM, head + 1, encoded);
+        if (buffer.hasOpenReceipts() && world.chance(100)) {
+            // The journal reports a failure, although the write may still arrive.
+            if (world.chance(500)) {
+                Message lastTry = new Message.Forwarded(node.index(), world.nextUnique(), write);
+                node.raft().leaderHint().ifPresent(leader -> node.send(leader, lastTry));
+            }
+            node.after(world.between(0, 20 * World.MILLI), _ -> failed());
+            return;
+        }
         asks.ask(ask -> new Message.Forwarded(node.index(), ask, write), told -> {
             if (told.filter(it -> ((Message.Written) it).accepted()).isPresent()) {
-                for (SessionEvent event : events) {
-                    state = SessionMachine.evolve(state, event);
-                    head++;
-                }
-                done(task, Outcome.done(result));
+                head += encoded.size();
+                buffer.written();
+                next();
             } else {
-                tasks.addFirst(task);
-                stop();
+                failed();
             }
         });
     }
 
-    /** Stops after finishing the earlier commands. */
+    private void failed() {
+        if (discarded || !buffer.hasOpenReceipts() || world.deviates(Deviation.FAILED_WRITE_GIVEN_UP)) {
+            stop();
+            return;
+        }
+        read(journal -> {
+            discarded |= !buffer.resume(journal);
+            next();
+            write();
+        });
+    }
+
+    /** Stops when its changes are committed. */
     void leave() {
         leaving = true;
         if (open && !busy) {
-            stop();
+            next();
         }
+    }
+
+    /** Stops without writing its remaining changes. */
+    void discard() {
+        discarded = true;
+        leave();
     }
 
     /** Runs {@code then} once the copy will not write again. */
@@ -200,10 +308,11 @@ final class SessionCopy {
             return;
         }
         open = false;
-        List<Task> left = List.copyOf(tasks);
-        tasks.clear();
-        left.forEach(task -> task.answer().accept(Optional.empty()));
         whenStopped.accept(this);
         whenOver.forEach(Runnable::run);
+        becomeReady(false);
+        while (!waiters.isEmpty()) {
+            waiters.remove().then().accept(false);
+        }
     }
 }

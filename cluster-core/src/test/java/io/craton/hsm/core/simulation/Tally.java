@@ -16,6 +16,8 @@ final class Tally {
     long takeOvers;
     long searches;
     long departures;
+    long receipts;
+    long restored;
 
     void add(Tally other) {
         steps += other.steps;
@@ -32,6 +34,8 @@ final class Tally {
         takeOvers += other.takeOvers;
         searches += other.searches;
         departures += other.departures;
+        receipts += other.receipts;
+        restored += other.restored;
     }
 
     @Override
@@ -40,6 +44,7 @@ final class Tally {
                 + changes + ", of these revocations " + revocations + ", wrong PINs " + wrongPins + ", fenced writes "
                 + fenced + ", encryptions " + encryptions + ", refusals of exhausted keys " + exhausted + ", pauses "
                 + pauses + ", crashes " + crashes + ", sessions taken over " + takeOvers + ", searches " + searches
+                + ", receipts " + receipts + ", restored from receipts " + restored
                 + ", applications gone from a node " + departures;
     }
 }

@@ -15,6 +15,7 @@ import io.craton.hsm.core.token.WrappedSecret;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -69,6 +70,8 @@ final class World {
     enum Workload {
         /** They change keys, logins and PINs, and use keys at every node. */
         KEYS(List.of(TOKEN)),
+        /** As {@link #MOVES}, but they accept receipts. In every third run, one of them is malicious. */
+        RECEIPTS(List.of(TOKEN, IDLE_TOKEN)),
         /** They work at one node at a time, and move. On the idle token they only have sessions, which they seldom use. */
         MOVES(List.of(TOKEN, IDLE_TOKEN));
 
@@ -94,9 +97,12 @@ final class World {
         }
         switch (workload) {
             case KEYS -> useKeys(seed);
-            case MOVES -> {
+            case MOVES, RECEIPTS -> {
                 for (int i = 0; i < 2; i++) {
-                    roamers.add(new RoamingClient(this, application(i), seed % 5 == i));
+                    Optional<ReceiptHolder> receipts = workload == Workload.RECEIPTS
+                            ? Optional.of(new ReceiptHolder(this, i == 1 && seed % 3 == 0))
+                            : Optional.empty();
+                    roamers.add(new RoamingClient(this, application(i), seed % 5 == i, receipts));
                 }
                 nodes.forEach(Node::start);
                 roamers.forEach(RoamingClient::start);
@@ -278,6 +284,7 @@ final class World {
 
     void tell(Message.CallAnswer answer) {
         for (RoamingClient roamer : roamers) {
+            answer.receipt().ifPresent(roamer::overhear);
             if (roamer.id().equals(answer.call().application())) {
                 network.toRoamer(roamer, answer);
             }

@@ -37,6 +37,7 @@ public final class Edge implements AutoCloseable {
     /** How often to drop replica objects that were read during an outage that has ended. */
     private static final Duration SWEEP = Duration.ofSeconds(1);
 
+    private final Residencies residencies;
     private final LeaseKeeper leases;
     private final ReplicaObjects replica;
     private final Cancellable sweeper;
@@ -46,6 +47,7 @@ public final class Edge implements AutoCloseable {
     private final ResealingService sealing;
 
     private Edge(
+            Residencies residencies,
             LeaseKeeper leases,
             ReplicaObjects replica,
             Cancellable sweeper,
@@ -53,6 +55,7 @@ public final class Edge implements AutoCloseable {
             HsmService service,
             OperationMeter meter,
             ResealingService sealing) {
+        this.residencies = residencies;
         this.leases = leases;
         this.replica = replica;
         this.sweeper = sweeper;
@@ -81,7 +84,8 @@ public final class Edge implements AutoCloseable {
                 .mapToObj(slot -> new EdgeToken(new SlotId(slot), transit))
                 .toList();
         TokenClient client = new TokenClient(consensus, router);
-        Residencies residencies = new Residencies(client, tokens, kept, incarnation);
+        Residencies residencies = new Residencies(
+                client, tokens, kept, new ReceiptKeys(crypto, kept, level), consensus.self(), incarnation);
         SessionRegistry registry = new SessionRegistry(client, tokens, residencies);
         LeaseKeeper leases = new LeaseKeeper(client, residencies, tokens, consensus.self(), incarnation);
         ActorRef<EdgeMessage> actor =
@@ -134,6 +138,7 @@ public final class Edge implements AutoCloseable {
                 slots,
                 isOperational);
         return new Edge(
+                residencies,
                 leases,
                 replica,
                 sweeper,
@@ -168,9 +173,10 @@ public final class Edge implements AutoCloseable {
         return sessions.views(System.nanoTime() + timeout.toNanos()).isDone();
     }
 
-    /** Wipes all keys and releases all leases. */
+    /** Commits the changes of sessions, wipes all keys and releases all leases. */
     @Override
     public void close() {
+        residencies.close();
         sweeper.cancel();
         replica.close();
         leases.close();

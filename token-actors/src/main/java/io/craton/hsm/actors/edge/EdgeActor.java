@@ -2,15 +2,12 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.HsmNode;
-import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.LeaseTerms;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
-import io.craton.hsm.core.session.SessionCommand;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -66,7 +63,7 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
         switch (message) {
             case EdgeMessage.Revoke it -> revoke(it);
             case EdgeMessage.Evict it -> evict(it);
-            case EdgeMessage.Host(EdgeSession session, boolean isTakeOver) -> host(session, isTakeOver);
+            case EdgeMessage.Host(EdgeSession session, boolean hasJournal) -> host(session, hasJournal);
             case EdgeMessage.Settled(SlotId slot, long stamp) -> {
                 if (isKnown(slot)) {
                     wiring.registry().token(slot).settled(stamp);
@@ -91,11 +88,10 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
         }
         EdgeToken token = wiring.registry().token(it.slot());
         if (token.revoked(it)) {
+            // This does not wait for the commit. The logout request does, in ObjectService.loggedOut.
             it.loggedOut()
                     .forEach(application -> wiring.registry().residencies().sessionsOf(application, it.slot()).stream()
-                            .filter(session -> !session.ready().isDone()
-                                    || !session.state().objects().isEmpty())
-                            .forEach(session -> destroyPrivateObjects(session)));
+                            .forEach(session -> session.changes().loggedOut()));
         }
         it.confirmTo()
                 .tell(new TokenMessage.ConfirmRevocation(
@@ -113,28 +109,16 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
         }
     }
 
-    /** Does not wait. The logout request does, in {@link ObjectService#loggedOut}. */
-    private static void destroyPrivateObjects(EdgeSession session) {
-        var _ = session.execute(new SessionCommand.DestroyPrivateObjects(), new RetryMark())
-                .whenComplete((outcome, failure) -> {
-                    if (failure != null) {
-                        LOG.info(
-                                "session {} left this node before its private objects were destroyed",
-                                session.handle().value());
-                    }
-                });
-    }
-
-    private void host(EdgeSession session, boolean isTakeOver) {
+    private void host(EdgeSession session, boolean hasJournal) {
         Consensus consensus = wiring.consensus();
         ActorRef<SessionMessage> actor = getContext()
                 .spawnAnonymous(SessionActor.create(
                         consensus,
                         session.handle(),
                         HsmNode.groupOf(session.handle().slot(), consensus),
-                        isTakeOver ? Optional.of(consensus.self()) : Optional.empty(),
-                        session));
+                        !hasJournal,
+                        session.changes()));
         getContext().watch(actor);
-        session.hostedBy(actor);
+        session.changes().hostedBy(actor);
     }
 }

@@ -41,7 +41,7 @@ public sealed interface EdgeMessage extends ClusterMessage {
     record Evict(SlotId slot, ApplicationId application, Optional<SessionHandle> session) implements EdgeMessage {}
 
     /** Starts a session's actor on this node. Never sent to another node. */
-    record Host(EdgeSession session, boolean isTakeOver) implements EdgeMessage {}
+    record Host(EdgeSession session, boolean hasJournal) implements EdgeMessage {}
 
     /** Internal: renews the leases in use. */
     enum Renew implements EdgeMessage {

@@ -170,7 +170,7 @@ final class EdgeService implements HsmService {
             case HsmRequest.GetPublicAttributes r -> objects.facts(call, r.session(), r.object());
             case HsmRequest.FindObjects r -> finder.find(call, r.session(), r.wanted(), r.after(), r.limit());
 
-            case HsmRequest.PresentReceipts _ -> Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
+            case HsmRequest.PresentReceipts r -> objects.restore(call, r.receipts());
             case HsmRequest.GenerateKey r -> factory.generateKey(call, r.session(), r.mechanism(), r.template());
             case HsmRequest.DerivePasswordKey r ->
                 factory.passwordKey(call, r.session(), r.parameters(), r.password(), r.template());

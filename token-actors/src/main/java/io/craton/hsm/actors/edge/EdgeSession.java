@@ -1,10 +1,6 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
-import io.craton.hsm.actors.RetryMark;
-import io.craton.hsm.actors.session.SessionListener;
-import io.craton.hsm.actors.session.SessionMessage;
-import io.craton.hsm.actors.token.Resealer;
 import io.craton.hsm.actors.token.SealContext;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
@@ -15,57 +11,66 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.residency.Residency;
-import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.session.SessionState;
-import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.crypto.seal.Sealer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * A session's copy on this node: the last state that its actor published, the keys of its objects, and its multi-part
- * operations. Reads take no lock; changes go through the actor.
+ * A session's copy on this node: its latest state, the keys of its objects, and its multi-part operations. The state
+ * includes changes that are not committed yet; see {@link SessionChanges}. Thread-safe.
  */
-final class EdgeSession implements SessionListener {
+final class EdgeSession implements SessionChanges.Owner {
     /** Maximum multi-part operations per session. PKCS#11 needs one of each kind. */
     static final int MAX_OPERATIONS = 16;
+
+    /** The node that runs the copy. */
+    interface Host {
+        /** The copy's actor has failed, and another one must write its remaining changes. */
+        void restart(EdgeSession session);
+
+        /** Called once, when the copy has stopped. */
+        void stopped(EdgeSession session);
+    }
 
     private final ApplicationId application;
     private final SessionHandle handle;
     private final Residency.Copy copy;
     private final EdgeToken token;
     private final Sealer sealer;
-    private final Consumer<EdgeSession> whenStopped;
+    private final Host host;
+    private final SessionChanges changes;
     private final Map<ObjectHandle, EdgeObject> objects = new ConcurrentHashMap<>();
     private final Map<Long, ActiveOperation> operations = new ConcurrentHashMap<>();
-    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
-    private final CompletableFuture<EdgeSession> ready = new CompletableFuture<>();
-    private final CompletableFuture<ActorRef<SessionMessage>> hosted = new CompletableFuture<>();
+    private final CompletableFuture<EdgeSession> ready;
     private final CompletableFuture<EdgeSession> over = new CompletableFuture<>();
     private volatile SessionState state;
     private volatile boolean open = true;
 
-    /** @param whenStopped called once, when this copy has stopped */
+    /** @param takeOverBy this node's name if the session has a journal; empty if it was just opened */
     EdgeSession(
             ApplicationId application,
             SessionHandle handle,
             Residency.Copy copy,
             EdgeToken token,
             Sealer sealer,
-            Consumer<EdgeSession> whenStopped) {
+            ReceiptKeys keys,
+            Optional<String> takeOverBy,
+            Host host) {
         this.application = application;
         this.handle = handle;
         this.copy = copy;
         this.token = token;
         this.sealer = sealer;
-        this.whenStopped = whenStopped;
+        this.host = host;
         this.state = SessionState.fresh(handle);
+        this.changes = new SessionChanges(
+                handle, takeOverBy.map(node -> new SessionChanges.TakeOver(node, copy.moves())), keys, this);
+        this.ready = changes.ready().thenApply(_ -> this);
     }
 
     SessionHandle handle() {
@@ -101,8 +106,13 @@ final class EdgeSession implements SessionListener {
         return state;
     }
 
-    boolean hasPrivateObjects() {
-        return state.objects().values().stream().anyMatch(StoredObject::isPrivate);
+    /** Whether the call predates a move, and this copy may still lack the receipts from that time. */
+    boolean isAheadOf(Call call) {
+        return state.isAheadOf(call.moves());
+    }
+
+    SessionChanges changes() {
+        return changes;
     }
 
     /** Completes when the actor has recovered the session's objects. */
@@ -110,46 +120,22 @@ final class EdgeSession implements SessionListener {
         return ready;
     }
 
-    void hostedBy(ActorRef<SessionMessage> actor) {
-        hosted.complete(actor);
-    }
-
-    /**
-     * Sends a command to the actor once it has started. Fails with {@link SessionMovedException} if the actor stops
-     * first.
-     *
-     * @param retry set if the result is that of an earlier attempt
-     */
-    CompletableFuture<Outcome<Result>> execute(SessionCommand command, RetryMark retry) {
-        CompletableFuture<Outcome<Result>> answer = new CompletableFuture<>();
-        unanswered.add(answer);
-        var _ = hosted.thenAccept(actor -> actor.tell(new SessionMessage.Execute(command, answer, retry)));
-        if (!open) {
-            answer.completeExceptionally(new SessionMovedException());
-        }
-        return answer.whenComplete((_, _) -> unanswered.remove(answer));
-    }
-
     /** Completes when this copy has stopped and finished writing. */
     CompletableFuture<EdgeSession> over() {
         return over;
     }
 
-    /** Stops the copy on this node; the session itself lives on. */
-    void leave() {
-        var _ = hosted.thenAccept(actor -> actor.tell(SessionMessage.Leave.LEAVE));
-    }
-
-    /** Makes the actor reseal its objects under the active cluster key, and optionally take a snapshot. */
-    void sealAgain(Resealer seals, boolean thenSnapshot) {
-        var _ = hosted.thenAccept(actor -> actor.tell(new SessionMessage.SealAgain(
-                now -> seals.some(handle.slot(), now.objects().values()), thenSnapshot)));
-    }
-
     /** Returns the session object, unsealed. */
     Optional<EdgeObject> object(ObjectHandle object) {
-        Optional<StoredObject> stored = state.object(object);
-        return stored.map(found -> objects.computeIfAbsent(object, _ -> opened(found)));
+        // The state is read inside, so that a concurrent change removes the entry afterwards.
+        return Optional.ofNullable(objects.computeIfAbsent(
+                object, _ -> state.object(object).map(this::opened).orElse(null)));
+    }
+
+    /** Whether a search for {@code wanted} would show a change that a crash can still undo. */
+    boolean isInDoubt(Attributes wanted, Call call) {
+        return changes.inDoubt(call).stream()
+                .anyMatch(object -> opened(object).attributes().matches(wanted));
     }
 
     private EdgeObject opened(StoredObject stored) {
@@ -172,30 +158,30 @@ final class EdgeSession implements SessionListener {
     }
 
     @Override
-    public void changed(SessionState next) {
-        SessionState before = state;
+    public void changed(SessionState next, List<StoredObject> touched) {
         state = next;
-        for (ObjectHandle known : objects.keySet()) {
-            if (before.objects().get(known) != next.objects().get(known)) {
-                EdgeObject stale = objects.remove(known);
-                if (stale != null) {
-                    stale.close();
-                }
+        for (StoredObject object : touched) {
+            EdgeObject stale = objects.remove(object.handle());
+            if (stale != null) {
+                stale.close();
             }
         }
-        ready.complete(this);
+    }
+
+    @Override
+    public void needsActor() {
+        host.restart(this);
     }
 
     @Override
     public void stopped() {
         open = false;
-        ready.completeExceptionally(new SessionMovedException());
-        unanswered.forEach(answer -> answer.completeExceptionally(new SessionMovedException()));
+        changes.failWaiters();
         operations.values().forEach(ActiveOperation::close);
         operations.clear();
         objects.values().forEach(EdgeObject::close);
         objects.clear();
-        whenStopped.accept(this);
+        host.stopped(this);
         over.complete(this);
     }
 

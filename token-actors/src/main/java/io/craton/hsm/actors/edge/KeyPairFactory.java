@@ -64,6 +64,10 @@ final class KeyPairFactory {
             Call call, SessionHandle session, Mechanism mechanism, KeyPairAttributes pair) {
         boolean onToken = pair.privateKey().flag(AttributeType.TOKEN);
         boolean isTogether = onToken == pair.publicKey().flag(AttributeType.TOKEN);
+        if (!isTogether) {
+            // A crash must not leave the token with the public key of a lost private key.
+            call.receipts().decline();
+        }
         Pace pace = mechanism.pace(Operation.GENERATE_KEY_PAIR);
         Outcome<List<ObjectHandle>> before = pace == Pace.QUICK
                 ? Outcome.done(List.of())

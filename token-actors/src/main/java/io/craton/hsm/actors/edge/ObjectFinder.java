@@ -133,21 +133,42 @@ final class ObjectFinder {
     }
 
     private Outcome<List<ObjectHandle>> findInSessions(Call call, EdgeSession session, Attributes wanted) {
-        return registry.all(call, session.handle().slot()).flatMap(all -> {
-            List<EdgeSession> owners = all.stream()
-                    .filter(owner -> !owner.state().objects().isEmpty())
-                    .toList();
-            if (owners.isEmpty()) {
-                return Outcome.done(List.of());
+        return registry.all(call, session.handle().slot())
+                .flatMap(all -> findAmong(all, call, session, wanted)
+                        .flatMap(found -> onceCertain(found, all, call, session, wanted)));
+    }
+
+    /** The result must not show a change that a crash can still undo. */
+    private Outcome<List<ObjectHandle>> onceCertain(
+            List<ObjectHandle> found, List<EdgeSession> all, Call call, EdgeSession session, Attributes wanted) {
+        for (EdgeSession owner : all) {
+            if (owner.isInDoubt(wanted, call)) {
+                Optional<Outcome<Outcome.Unit>> committed = registry.awaitCommit(owner, call);
+                if (committed.isEmpty()) {
+                    return findInSessions(call, session, wanted);
+                }
+                if (committed.get() instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+                    return Outcome.refused(fault);
+                }
             }
-            return sessions.login(call, session).map(login -> {
-                boolean asUser = login.equals(Optional.of(Role.USER));
-                return owners.stream()
-                        .flatMap(owner ->
-                                matching(owner, wanted, object -> ObjectRules.visible(object.attributes(), asUser))
-                                        .stream())
-                        .toList();
-            });
+        }
+        return Outcome.done(found);
+    }
+
+    private Outcome<List<ObjectHandle>> findAmong(
+            List<EdgeSession> all, Call call, EdgeSession session, Attributes wanted) {
+        List<EdgeSession> owners =
+                all.stream().filter(owner -> !owner.state().objects().isEmpty()).toList();
+        if (owners.isEmpty()) {
+            return Outcome.done(List.of());
+        }
+        return sessions.login(call, session).map(login -> {
+            boolean asUser = login.equals(Optional.of(Role.USER));
+            return owners.stream()
+                    .flatMap(owner ->
+                            matching(owner, wanted, object -> ObjectRules.visible(object.attributes(), asUser))
+                                    .stream())
+                    .toList();
         });
     }
 

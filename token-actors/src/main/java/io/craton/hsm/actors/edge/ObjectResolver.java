@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -213,14 +214,25 @@ final class ObjectResolver {
             case Outcome.Refused<EdgeSession>(Fault fault) ->
                 Outcome.refused(fault == Fault.SESSION_HANDLE_INVALID ? Fault.OBJECT_HANDLE_INVALID : fault);
             case Outcome.Done<EdgeSession>(EdgeSession owner) ->
-                owner.ready().isDone()
-                        ? ownedObject(call, owner, handle)
-                        : registry.awaitReady(owner, call).flatMap(ready -> ownedObject(call, ready, handle));
+                owner.ready().state() == Future.State.SUCCESS && !owner.isAheadOf(call)
+                        ? certainObject(call, session, owner, handle)
+                        : registry.awaitReady(owner, call)
+                                .flatMap(ready -> certainObject(call, session, ready, handle));
         };
     }
 
-    private Outcome<Grant> ownedObject(Call call, EdgeSession owner, ObjectHandle handle) {
+    /** An answer must not show a change that a crash can still undo. */
+    private Outcome<Grant> certainObject(Call call, EdgeSession session, EdgeSession owner, ObjectHandle handle) {
         Optional<EdgeObject> object = owner.object(handle);
+        if (!owner.changes().isInDoubt(handle, call)) {
+            return ownedObject(call, owner, object);
+        }
+        return registry.awaitCommit(owner, call)
+                .map(committed -> committed.flatMap(_ -> ownedObject(call, owner, object)))
+                .orElseGet(() -> sessionObject(call, session, handle));
+    }
+
+    private Outcome<Grant> ownedObject(Call call, EdgeSession owner, Optional<EdgeObject> object) {
         if (object.isEmpty()) {
             return Outcome.refused(owner.isBehind(call) ? Fault.NO_MAJORITY : Fault.OBJECT_HANDLE_INVALID);
         }

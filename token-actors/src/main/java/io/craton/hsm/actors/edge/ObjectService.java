@@ -13,16 +13,30 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.session.CommittedVersion;
+import io.craton.hsm.core.session.PresentedReceipts;
+import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.session.SessionCommand;
+import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.crypto.CryptoModule;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /** Reads, finds, changes and destroys objects for sessions on this node. Thread-safe. */
 final class ObjectService {
+    /** Sessions that one request restores at a time. Each asks the token's leader, even if it does not exist. */
+    private static final int MAX_PARALLEL_RESTORES = 64;
+
     private final SessionRegistry registry;
     private final SessionService sessions;
     private final ObjectResolver access;
@@ -159,14 +173,13 @@ final class ObjectService {
     /**
      * Destroys the private objects in all sessions of an application that has logged out. The logout is answered only
      * afterwards: if this node fails first, the request is retried on another node, so the objects cannot reappear at
-     * the next login.
+     * the next login. That includes objects that exist only in receipts.
      */
     Outcome<Outcome.Unit> loggedOut(Call call, SlotId slot) {
         return registry.all(call, slot).flatMap(all -> {
             for (EdgeSession session : all) {
-                Outcome<Result> destroyed = session.hasPrivateObjects()
-                        ? registry.execute(call, session.handle(), new SessionCommand.DestroyPrivateObjects())
-                        : Outcome.done(Result.NOTHING);
+                Outcome<Result> destroyed =
+                        registry.execute(call, session.handle(), new SessionCommand.DestroyPrivateObjects());
                 // A session that has ended meanwhile has no objects left.
                 if (destroyed instanceof Outcome.Refused<Result>(Fault fault)
                         && fault != Fault.SESSION_HANDLE_INVALID) {
@@ -175,6 +188,40 @@ final class ObjectService {
             }
             return Outcome.OK;
         });
+    }
+
+    /** Restores the receipts of each session in the order of their versions, and the sessions in parallel. */
+    Outcome<PresentedReceipts> restore(Call call, List<Receipt> receipts) {
+        if (receipts.size() > SessionLimits.MAX_PRESENTED_RECEIPTS) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        Map<SessionHandle, List<Receipt>> bySession = receipts.stream()
+                .sorted(Comparator.comparingLong(Receipt::version))
+                .collect(Collectors.groupingBy(Receipt::session, TreeMap::new, Collectors.toList()));
+        List<CompletableFuture<Outcome<PresentedReceipts>>> answers = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(
+                MAX_PARALLEL_RESTORES, Thread.ofVirtual().factory())) {
+            bySession.forEach((session, own) ->
+                    answers.add(CompletableFuture.supplyAsync(() -> restore(call, session, own), threads)));
+        }
+        List<CommittedVersion> committed = new ArrayList<>();
+        int restored = 0;
+        for (CompletableFuture<Outcome<PresentedReceipts>> answer : answers) {
+            if (!(answer.join() instanceof Outcome.Done<PresentedReceipts>(PresentedReceipts part))) {
+                return answer.join();
+            }
+            committed.addAll(part.committed());
+            restored += part.restored();
+        }
+        return Outcome.done(new PresentedReceipts(List.copyOf(committed), restored));
+    }
+
+    private Outcome<PresentedReceipts> restore(Call call, SessionHandle session, List<Receipt> receipts) {
+        Outcome<PresentedReceipts> answer =
+                registry.change(call, session, here -> here.changes().restore(receipts));
+        return answer.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))
+                ? Outcome.done(new PresentedReceipts(List.of(CommittedVersion.ofEnded(session)), 0))
+                : answer;
     }
 
     private Outcome<Outcome.Unit> inOwner(

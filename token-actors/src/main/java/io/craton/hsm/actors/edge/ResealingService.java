@@ -11,6 +11,7 @@ import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.residency.Residency;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.time.Duration;
 import java.util.Collection;
@@ -85,7 +86,11 @@ public final class ResealingService {
                 registry.residencies().elsewhere().entrySet()) {
             if (journals.contains(SessionActor.persistenceId(consensus, left.getKey(), group))) {
                 // If this fails, the next call tries again.
-                var _ = registry.session(new Call(left.getValue(), 1, 0, deadline, 0), left.getKey());
+                long moves = registry.residencies()
+                        .of(left.getValue())
+                        .map(Residency::knownMoves)
+                        .orElse(0L);
+                var _ = registry.session(new Call(left.getValue(), 1, 0, deadline, moves), left.getKey());
             }
         }
         long left = 0;
@@ -93,9 +98,9 @@ public final class ResealingService {
             if (HsmNode.groupOf(session.handle().slot(), consensus) == group) {
                 boolean thenSnapshot =
                         journals.contains(SessionActor.persistenceId(consensus, session.handle(), group));
-                long objects = seals.count(session.state().objects().values());
+                long objects = seals.count(session.state());
                 if (thenSnapshot || objects > 0) {
-                    session.sealAgain(seals, thenSnapshot);
+                    session.changes().sealAgain(seals, thenSnapshot);
                 }
                 left += objects;
             }

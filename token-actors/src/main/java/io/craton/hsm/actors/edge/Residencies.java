@@ -13,6 +13,7 @@ import io.craton.hsm.core.residency.ResidencyMachine.Effect;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.crypto.seal.Sealer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,20 +22,35 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the applications on this node and the copies of their sessions. {@link ResidencyMachine} decides; this class
  * starts and stops the actors and notifies the tokens. Thread-safe.
  */
-final class Residencies {
+final class Residencies implements EdgeSession.Host {
+    /** The pause before a copy with open receipts tries the journal again. */
+    private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
+
+    /** How long a stopping node waits for its commits. Clients present the receipts of the rest. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Residencies.class);
+
     private final TokenClient tokens;
     private final List<EdgeToken> edgeTokens;
     private final Sealer objectSealer;
+    private final ReceiptKeys receiptKeys;
+    private final String self;
     private final String incarnation;
     private final ResidencyMachine machine;
     private final CompletableFuture<ActorRef<EdgeMessage>> edge = new CompletableFuture<>();
@@ -46,13 +62,24 @@ final class Residencies {
     /** The session copies that the residencies refer to, for lock-free lookup. */
     private final Map<SessionHandle, EdgeSession> sessions = new ConcurrentHashMap<>();
 
+    /** The latest copy of each session that has not stopped yet, even if its application has left. */
+    private final Map<SessionHandle, EdgeSession> writers = new ConcurrentHashMap<>();
+
     /** The result of an event: the copy that was started, if any, and the notifications to send. */
     private record Decided(Optional<EdgeSession> started, List<Effect.OnToken> notices) {}
 
-    Residencies(TokenClient tokens, List<EdgeToken> edgeTokens, Sealer objectSealer, String incarnation) {
+    Residencies(
+            TokenClient tokens,
+            List<EdgeToken> edgeTokens,
+            Sealer objectSealer,
+            ReceiptKeys receiptKeys,
+            String self,
+            String incarnation) {
         this.tokens = tokens;
         this.edgeTokens = edgeTokens;
         this.objectSealer = objectSealer;
+        this.receiptKeys = receiptKeys;
+        this.self = self;
         this.incarnation = incarnation;
         this.machine =
                 new ResidencyMachine(edgeTokens.stream().map(EdgeToken::slot).toList());
@@ -184,7 +211,7 @@ final class Residencies {
                     started = Optional.of(host(application, session, copy, false));
                 case Effect.TakeOver(SessionHandle session, Residency.Copy copy) ->
                     started = Optional.of(host(application, session, copy, true));
-                case Effect.Stop(SessionHandle session) -> stop(session);
+                case Effect.Stop(SessionHandle session) -> stop(session, event.equals(new Event.Left(false)));
                 case Effect.OnToken notice -> notices.add(notice);
             }
         }
@@ -193,29 +220,65 @@ final class Residencies {
 
     private EdgeSession host(ApplicationId application, SessionHandle handle, Residency.Copy copy, boolean isTakeOver) {
         EdgeSession session = new EdgeSession(
-                application, handle, copy, edgeTokens.get(handle.slot().value()), objectSealer, this::stopped);
-        EdgeSession former = sessions.put(handle, session);
+                application,
+                handle,
+                copy,
+                edgeTokens.get(handle.slot().value()),
+                objectSealer,
+                receiptKeys,
+                isTakeOver ? Optional.of(self) : Optional.empty(),
+                this);
+        sessions.put(handle, session);
+        EdgeSession former = writers.put(handle, session);
         EdgeMessage.Host host = new EdgeMessage.Host(session, isTakeOver);
         if (former == null) {
             edge.resultNow().tell(host);
         } else {
-            // The old copy must finish writing first, or the journal would reject the new one.
+            // The old copy must finish writing first, or the new one would fence it.
             var _ = former.over().thenAccept(_ -> edge.resultNow().tell(host));
-            former.leave();
+            former.changes().leave();
         }
         return session;
     }
 
-    private void stop(SessionHandle handle) {
+    /** @param livesOn whether the application may continue the session elsewhere */
+    private void stop(SessionHandle handle, boolean livesOn) {
         EdgeSession session = sessions.remove(handle);
-        if (session != null) {
-            session.leave();
+        if (session != null && livesOn) {
+            session.changes().leave();
+        } else if (session != null) {
+            session.changes().discard();
         }
     }
 
-    private void stopped(EdgeSession session) {
+    @Override
+    public void restart(EdgeSession session) {
+        CompletableFuture.delayedExecutor(RESTART_PAUSE.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> edge.resultNow().tell(new EdgeMessage.Host(session, true)));
+    }
+
+    @Override
+    public void stopped(EdgeSession session) {
         happened(session.application(), new Event.Stopped(session.handle(), session.copy()));
         sessions.remove(session.handle(), session);
+        writers.remove(session.handle(), session);
+    }
+
+    /** Commits the changes of all copies, and stops them. */
+    void close() {
+        List<SessionChanges> all =
+                writers.values().stream().map(EdgeSession::changes).toList();
+        CompletableFuture<?>[] commits =
+                all.stream().map(SessionChanges::commit).toArray(CompletableFuture<?>[]::new);
+        try {
+            TokenClient.await(CompletableFuture.allOf(commits), System.nanoTime() + CLOSE_TIMEOUT.toNanos());
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.info("could not commit all changes of sessions before stopping: {}", e.toString());
+        }
+        for (SessionChanges changes : all) {
+            changes.discard();
+            changes.stopped();
+        }
     }
 
     private void tell(ApplicationId application, Effect.OnToken notice) {

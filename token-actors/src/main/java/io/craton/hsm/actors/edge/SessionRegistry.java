@@ -15,12 +15,15 @@ import io.craton.hsm.core.token.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,11 +165,16 @@ final class SessionRegistry {
         return session(call, object.owner(slot));
     }
 
-    /**
-     * Sends a command to a session's actor. If the actor stops before answering, moves the session here again and
-     * retries.
-     */
+    /** Executes a command in a session. It is answered after its commit, or with a receipt in {@code call}. */
     Outcome<Result> execute(Call call, SessionHandle handle, SessionCommand command) {
+        return change(
+                call,
+                handle,
+                here -> here.changes().execute(command, call, here.token().isLeased()));
+    }
+
+    /** Applies {@code step} to a session's copy. If the copy stops before answering, moves the session here again. */
+    <T> Outcome<T> change(Call call, SessionHandle handle, Function<EdgeSession, Future<Outcome<T>>> step) {
         while (true) {
             EdgeSession here;
             switch (session(call, handle)) {
@@ -178,14 +186,34 @@ final class SessionRegistry {
             if (tokens.isWithoutMajority(handle.slot()) || here.isBehind(call)) {
                 return Outcome.refused(Fault.NO_MAJORITY);
             }
-            try {
-                return tokens.awaitWithMajority(
-                        handle.slot(), here.execute(command, call.retry()), call.deadlineNanos());
-            } catch (TimeoutException e) {
-                return Outcome.refused(tokens.noAnswerFault(handle.slot()));
-            } catch (ExecutionException e) {
-                LOG.debug("session {} moved while it was asked: {}", handle.value(), String.valueOf(e.getCause()));
+            Optional<Outcome<T>> answer = answerOf(here, step.apply(here), call);
+            if (answer.isPresent()) {
+                return answer.get();
             }
+        }
+    }
+
+    /** Waits until a copy has committed its changes so far. Empty if it stops first: what it showed is then void. */
+    Optional<Outcome<Outcome.Unit>> awaitCommit(EdgeSession copy, Call call) {
+        return answerOf(copy, copy.changes().commit().thenApply(_ -> Outcome.OK), call);
+    }
+
+    /** Empty if the copy has stopped, and the call should try the next one. */
+    private <T> Optional<Outcome<T>> answerOf(EdgeSession copy, Future<Outcome<T>> answer, Call call) {
+        SlotId slot = copy.handle().slot();
+        try {
+            return Optional.of(tokens.awaitWithMajority(slot, answer, call.deadlineNanos()));
+        } catch (TimeoutException e) {
+            return Optional.of(Outcome.refused(tokens.noAnswerFault(slot)));
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof SessionMovedException)) {
+                throw new IllegalStateException("a change of a session failed", e.getCause());
+            }
+            LOG.debug("session {} moved while it was asked", copy.handle().value());
+            if (copy.changes().isSuperseded()) {
+                return Optional.of(Outcome.refused(Fault.NO_MAJORITY));
+            }
+            return call.remainingNanos() > 0 ? Optional.empty() : Optional.of(Outcome.refused(Fault.DEVICE_ERROR));
         }
     }
 
@@ -242,17 +270,17 @@ final class SessionRegistry {
 
     /** Waits until the session's objects are loaded and returns the copy that is current then. */
     Outcome<EdgeSession> awaitReady(EdgeSession session, Call call) {
-        SlotId slot = session.handle().slot();
         Outcome<EdgeSession> copy = Outcome.done(session);
         for (int i = 0; i < MAX_COPIES && copy instanceof Outcome.Done<EdgeSession>(EdgeSession awaited); i++) {
-            try {
-                return Outcome.done(tokens.awaitWithMajority(slot, awaited.ready(), call.deadlineNanos()));
-            } catch (TimeoutException e) {
-                return Outcome.refused(tokens.noAnswerFault(slot));
-            } catch (ExecutionException e) {
-                // The copy has stopped. Only the token's leader knows whether the session has ended.
-                copy = session(call, session.handle());
+            Optional<Outcome<EdgeSession>> ready =
+                    answerOf(awaited, awaited.ready().thenApply(Outcome::done), call);
+            if (ready.isPresent()) {
+                return ready.get()
+                        .flatMap(loaded ->
+                                loaded.isAheadOf(call) ? Outcome.refused(Fault.NO_MAJORITY) : Outcome.done(loaded));
             }
+            // The copy has stopped. Only the token's leader knows whether the session has ended.
+            copy = session(call, session.handle());
         }
         return copy.flatMap(_ -> Outcome.refused(Fault.DEVICE_ERROR));
     }

@@ -1,27 +1,21 @@
 package io.craton.hsm.actors.session;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.RetryMark;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionMachine;
 import io.craton.hsm.core.session.SessionState;
-import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
@@ -30,12 +24,13 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.Recovery;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /**
- * One session's objects, event-sourced in the Raft group of its token. When the application moves to another node, a
- * copy is started there from the journal and writes first. The journal's fence then rejects this copy's next write,
- * which stops it.
+ * Reads and writes the journal of a session, in the Raft group of its token, for one copy of the session. When the
+ * application moves to another node, a copy is started there from the journal and writes first. The journal's fence then
+ * rejects this actor's next write, which stops it.
  */
 public final class SessionActor extends EventSourcedBehavior<SessionMessage, SessionEvent, SessionState> {
     /** A rejected write is the normal end of a copy: the session has moved or ended. The parent learns the cause. */
@@ -44,26 +39,33 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
             .withMaxRestarts(0)
             .withLoggingEnabled(false);
 
+    /**
+     * How long changes with a receipt may wait for their write. A commit costs as much CPU time as a hundred changes,
+     * and waiting loses nothing: the client holds the receipts, and a session does not outlive its client.
+     */
+    static final Duration WRITE_DELAY = Duration.ofSeconds(5);
+
+    /** The journal keeps at most twice this many events of a session. */
+    private static final int SNAPSHOT_EVERY = 256;
+
     private static final String NAME = "session-";
 
     private final Consensus consensus;
     private final SessionHandle handle;
-    private final Optional<String> takeOverBy;
+    private final boolean isNew;
     private final SessionListener listener;
     private final ActorContext<SessionMessage> context;
+    private final TimerScheduler<SessionMessage> timers;
 
     /**
      * The actor of {@code handle} in {@code group}.
      *
-     * @param takeOverBy this node's name when the session comes from another node; empty when it was just opened
+     * @param isNew whether the session was just opened
      */
     public static Behavior<SessionMessage> create(
-            Consensus consensus,
-            SessionHandle handle,
-            int group,
-            Optional<String> takeOverBy,
-            SessionListener listener) {
-        return Behaviors.setup(context -> new SessionActor(consensus, handle, group, takeOverBy, listener, context));
+            Consensus consensus, SessionHandle handle, int group, boolean isNew, SessionListener listener) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new SessionActor(consensus, handle, group, isNew, listener, context, timers)));
     }
 
     /** The persistence id of {@code handle} in {@code group}. */
@@ -83,16 +85,18 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
             Consensus consensus,
             SessionHandle handle,
             int group,
-            Optional<String> takeOverBy,
+            boolean isNew,
             SessionListener listener,
-            ActorContext<SessionMessage> context) {
+            ActorContext<SessionMessage> context,
+            TimerScheduler<SessionMessage> timers) {
         super(PersistenceId.ofUniqueId(persistenceId(consensus, handle, group)), STOP_QUIETLY);
         this.consensus = consensus;
         this.handle = handle;
-        this.takeOverBy = takeOverBy;
+        this.isNew = isNew;
         this.listener = listener;
         this.context = context;
-        if (takeOverBy.isEmpty()) {
+        this.timers = timers;
+        if (isNew) {
             consensus.beginsUnwritten(persistenceId().id());
         }
     }
@@ -104,7 +108,7 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
 
     @Override
     public CommandHandler<SessionMessage, SessionEvent, SessionState> commandHandler() {
-        return this::handle;
+        return (_, message) -> handle(message);
     }
 
     @Override
@@ -115,7 +119,7 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
     /** A session that was just opened has nothing to recover. */
     @Override
     public Recovery recovery() {
-        return takeOverBy.isEmpty() ? Recovery.disabled() : super.recovery();
+        return isNew ? Recovery.disabled() : super.recovery();
     }
 
     @Override
@@ -128,7 +132,12 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
         return consensus.snapshotPluginId();
     }
 
-    /** Sessions are short-lived, so snapshots only serve to discard records sealed under a former cluster key. */
+    @Override
+    public RetentionCriteria retentionCriteria() {
+        return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 1).withDeleteEventsOnSnapshot();
+    }
+
+    /** An extra snapshot serves to discard records sealed under a former cluster key. */
     @Override
     public boolean shouldSnapshot(SessionState state, SessionEvent event, long sequenceNumber) {
         return event instanceof SessionEvent.SealedAgain(List<StoredObject> objects) && objects.isEmpty();
@@ -137,7 +146,7 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
     @Override
     public SignalHandler<SessionState> signalHandler() {
         return newSignalHandlerBuilder()
-                .onSignal(RecoveryCompleted.instance(), this::recovered)
+                .onSignal(RecoveryCompleted.instance(), listener::recovered)
                 .onSignal(
                         RecoveryFailed.class,
                         (_, it) -> context.getLog()
@@ -146,56 +155,20 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
                 .build();
     }
 
-    private void recovered(SessionState state) {
-        if (takeOverBy.isEmpty()) {
-            listener.changed(state);
-        } else {
-            context.getSelf()
-                    .tell(new SessionMessage.Execute(
-                            new SessionCommand.TakeOver(takeOverBy.get()), new CompletableFuture<>(), new RetryMark()));
-        }
-    }
-
-    private Effect<SessionEvent, SessionState> handle(SessionState state, SessionMessage message) {
+    private Effect<SessionEvent, SessionState> handle(SessionMessage message) {
         return switch (message) {
-            case SessionMessage.Execute it -> execute(state, it);
-            case SessionMessage.SealAgain it -> sealAgain(state, it);
-            case SessionMessage.Leave _ -> Effect().stop();
-        };
-    }
-
-    /** Reseals one batch, and messages itself until nothing is left. */
-    private Effect<SessionEvent, SessionState> sealAgain(SessionState state, SessionMessage.SealAgain it) {
-        List<StoredObject> sealed = it.some().apply(state);
-        if (state.ended() || sealed.isEmpty() && !it.thenSnapshot()) {
-            return Effect().none();
-        }
-        return Effect().persist(new SessionEvent.SealedAgain(sealed)).thenRun(after -> {
-            listener.changed(after);
-            if (!sealed.isEmpty()) {
-                context.getSelf().tell(it);
+            case WRITE -> {
+                timers.cancel(SessionMessage.WRITE);
+                List<SessionEvent> events = listener.nextWrite();
+                yield events.isEmpty()
+                        ? Effect().none()
+                        : Effect().persist(events).thenRun(_ -> listener.written());
             }
-        });
-    }
-
-    private Effect<SessionEvent, SessionState> execute(SessionState state, SessionMessage.Execute it) {
-        CompletableFuture<Outcome<Result>> answer = it.answer();
-        return switch (SessionMachine.decide(state, it.command())) {
-            case Decision.Refused<SessionEvent>(Fault fault) ->
-                Effect().none().thenRun(_ -> answer.complete(Outcome.refused(fault)));
-            case Decision.Repeated<SessionEvent>(Result result, boolean _) ->
-                Effect().none().thenRun(_ -> {
-                    it.retry().set();
-                    answer.complete(Outcome.done(result));
-                });
-            case Decision.Accepted<SessionEvent>(List<SessionEvent> events, Result result) ->
-                Effect().persist(events).thenRun(after -> {
-                    listener.changed(after);
-                    answer.complete(Outcome.done(result));
-                    if (after.ended()) {
-                        context.getSelf().tell(SessionMessage.Leave.LEAVE);
-                    }
-                });
+            case WRITE_LATER -> {
+                timers.startSingleTimer(SessionMessage.WRITE, WRITE_DELAY);
+                yield Effect().none();
+            }
+            case LEAVE -> Effect().stop();
         };
     }
 }

@@ -1,12 +1,20 @@
 package io.craton.hsm.actors.session;
 
+import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionState;
+import java.util.List;
 
-/** Observes a session's state on this node. Called on the actor's thread; must not block. */
+/** The copy of a session for which a {@link SessionActor} writes. Called on the actor's thread; must not block. */
 public interface SessionListener {
-    /** The session has been recovered (and taken over, if requested) or has changed. */
-    void changed(SessionState state);
+    /** The actor has started, and the journal has this state. */
+    void recovered(SessionState state);
 
-    /** The actor stopped: the session ended, the application left, or another node has taken it over. */
+    /** The events to write now, or none. */
+    List<SessionEvent> nextWrite();
+
+    /** The events of {@link #nextWrite} are committed. */
+    void written();
+
+    /** The actor stopped: it was told to, the journal failed, or another node has taken the session over. */
     void stopped();
 }

@@ -2,6 +2,8 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.session.ReceiptState;
+import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
@@ -41,8 +43,14 @@ public final class Resealer {
                 + state.loginKey().filter(loginKeys::isFormer).stream().count();
     }
 
-    /** The number of these objects that are under a former key. */
-    public long count(Collection<StoredObject> objects) {
+    /** The number of objects and receipt keys under a former key. */
+    public long count(SessionState state) {
+        return count(state.objects().values())
+                + state.receipts().map(ReceiptState::key).filter(objects::isFormer).stream()
+                        .count();
+    }
+
+    private long count(Collection<StoredObject> objects) {
         return objects.stream().filter(this::isFormer).count();
     }
 

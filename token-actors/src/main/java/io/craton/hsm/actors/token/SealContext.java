@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import java.nio.ByteBuffer;
 
@@ -19,6 +20,11 @@ public final class SealContext {
     /** The context of a token's data key while somebody is logged in. */
     static byte[] ofLoginKey(SlotId slot) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(slot.value()).array();
+    }
+
+    /** The context of the key that seals a session's receipts. */
+    public static byte[] ofReceiptKey(SessionHandle session) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(session.value()).array();
     }
 
     /** The context of a PIN on its way to the token actor. */

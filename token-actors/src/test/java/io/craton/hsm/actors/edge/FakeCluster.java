@@ -219,6 +219,10 @@ public final class FakeCluster implements AutoCloseable {
         return consensus;
     }
 
+    CryptoModule crypto() {
+        return crypto;
+    }
+
     MemoryLog log() {
         return log;
     }

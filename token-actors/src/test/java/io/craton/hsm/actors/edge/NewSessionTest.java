@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.feature.BuildLevel;
+import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -62,12 +64,12 @@ class NewSessionTest {
         TestInbox<SessionMessage> actor = TestInbox.create();
         EdgeSession session = closedAtOnce();
 
-        session.hostedBy(actor.getRef());
+        session.changes().hostedBy(actor.getRef());
 
-        assertThat(actor.getAllReceived()).containsExactly(SessionMessage.Leave.LEAVE);
+        assertThat(actor.getAllReceived()).containsExactly(SessionMessage.LEAVE);
     }
 
-    private static EdgeSession closedAtOnce() {
+    private EdgeSession closedAtOnce() {
         SlotId slot = new SlotId(0);
         try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES])) {
             Sealer sealer = key.sealer(Purpose.OBJECT);
@@ -77,8 +79,16 @@ class NewSessionTest {
                     new Residency.Copy("n1/1", 1, Optional.empty(), true, 0),
                     new EdgeToken(slot, sealer),
                     sealer,
-                    _ -> {});
-            session.leave();
+                    new ReceiptKeys(cluster.crypto(), sealer, () -> new ClusterLevel(BuildLevel.get())),
+                    Optional.empty(),
+                    new EdgeSession.Host() {
+                        @Override
+                        public void restart(EdgeSession stopped) {}
+
+                        @Override
+                        public void stopped(EdgeSession stopped) {}
+                    });
+            session.changes().discard();
             return session;
         }
     }

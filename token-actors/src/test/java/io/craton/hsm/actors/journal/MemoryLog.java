@@ -81,6 +81,11 @@ public final class MemoryLog {
         held.put(id, new CompletableFuture<>());
     }
 
+    /** Names the writes of {@code id} by one node, for {@link #hold(String)} and {@link #lose}. */
+    public static String writesOf(String node, String id) {
+        return node + " " + id;
+    }
+
     /** Discards the held writes, as if their node had failed. */
     public void lose(String id) {
         CompletableFuture<Void> lost;
@@ -90,9 +95,13 @@ public final class MemoryLog {
         lost.completeExceptionally(new IllegalStateException("the node has failed"));
     }
 
-    synchronized CompletableFuture<Void> gate(List<String> ids) {
+    synchronized CompletableFuture<Void> gate(String node, List<String> ids) {
         return CompletableFuture.allOf(Stream.concat(
-                        Stream.of(gate), ids.stream().filter(held::containsKey).map(held::get))
+                        Stream.of(gate),
+                        ids.stream()
+                                .flatMap(id -> Stream.of(id, writesOf(node, id)))
+                                .filter(held::containsKey)
+                                .map(held::get))
                 .toArray(CompletableFuture<?>[]::new));
     }
 

@@ -49,7 +49,7 @@ public final class SharedJournal extends AsyncWriteJournal {
             rejections.add(Optional.empty());
         }
         CompletableFuture<Iterable<Optional<Exception>>> written = place.log()
-                .gate(ids)
+                .gate(place.node(), ids)
                 .thenApply(_ -> {
                     writes.forEach(Runnable::run);
                     return rejections;
