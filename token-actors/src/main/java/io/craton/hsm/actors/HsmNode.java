@@ -92,8 +92,7 @@ public final class HsmNode implements AutoCloseable {
                 consensus,
                 IntStream.rangeClosed(1, consensus.tokenGroups()).boxed().collect(Collectors.toUnmodifiableSet()),
                 TokenMessage.class,
-                (slot, term, sinceNanos, _) ->
-                        TokenActor.create(environment, slot, groupOf(slot, consensus), term, sinceNanos),
+                (slot, tenure, _) -> TokenActor.create(environment, slot, groupOf(slot, consensus), tenure),
                 RouterLimits.DEFAULT);
         Edge edge = Edge.start(
                 system,

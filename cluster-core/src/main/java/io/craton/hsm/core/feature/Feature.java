@@ -38,7 +38,8 @@ public enum Feature {
     TOKEN_RECOVERY(4),
     /** Nodes tell each other when their status has changed, so that an idle cluster needs to poll less often. */
     STATUS_NOTICES(5),
-
+    /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
+    CACHED_SEARCHES(5),
     /** Changes of session objects are answered with a receipt before they are committed. */
     SESSION_RECEIPTS(5);
 

@@ -21,5 +21,17 @@ public final class LeaseTerms {
     /** The renewal interval. A lease has at least 1.6 s left when the leader fails. */
     public static final Duration RENEWAL = Duration.ofMillis(400);
 
+    /**
+     * The duration of a search lease. It is short because a new leader waits this long before it changes an object or
+     * a login, and so does a change that affects the cached searches of a failed node.
+     */
+    public static final Duration SEARCH_DURATION = Duration.ofMillis(100);
+
+    /** The duration of a search lease that the leader assumes, with the same margin as {@link #GRANTED}. */
+    static final Duration SEARCH_GRANTED = SEARCH_DURATION.plus(SEARCH_DURATION.dividedBy(20));
+
+    /** The renewal interval of a search lease. Only searches renew it, so an idle node sends nothing. */
+    static final Duration SEARCH_RENEWAL = SEARCH_DURATION.dividedBy(2);
+
     private LeaseTerms() {}
 }

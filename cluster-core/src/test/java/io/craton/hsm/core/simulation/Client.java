@@ -65,6 +65,13 @@ final class Client {
         world.after(world.between(50 * World.MILLI, 500 * World.MILLI), this::encryptRegularly);
     }
 
+    /** Searches on any node, much more often than a search lease expires. */
+    void searchRegularly() {
+        world.network()
+                .fromClient(world.anyNode().index(), new Message.Search(id, world.pick(SearchModel.LABELS + 1)));
+        world.after(world.between(World.MILLI, 20 * World.MILLI), this::searchRegularly);
+    }
+
     private void signRegularly() {
         List<ObjectHandle> keys = world.keys();
         if (!keys.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.craton.hsm.core.simulation.World.Workload;
@@ -49,6 +50,35 @@ final class ClusterSimulationTest {
     }
 
     @Test
+    void keepsCachedSearchesLinearizableUnderFaults() {
+        long seeds = SEEDS / 10;
+        long cached = 0;
+        long unconfirmed = 0;
+        long held = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
+            World world = new World(seed, Set.of(), Workload.SEARCHES);
+            assertThatCode(() -> {
+                        world.runUntil(DURATION);
+                        world.calmDown();
+                        for (long end = DURATION; world.pending() > 0 && end < 3 * DURATION; end += World.SECOND) {
+                            world.runUntil(end);
+                        }
+                    })
+                    .as("seed %d", seed)
+                    .doesNotThrowAnyException();
+            assertThat(world.pending()).as("starved requests, seed %d", seed).isZero();
+            cached += world.searches().cachedAnswers();
+            unconfirmed += world.searches().unconfirmedAnswers();
+            held += world.searches().heldChanges();
+        }
+        System.out.println(
+                "searches from a cache " + cached + ", under a lease " + unconfirmed + ", held changes " + held);
+        assertThat(cached).isGreaterThan(100 * seeds);
+        assertThat(unconfirmed).isGreaterThan(20 * seeds);
+        assertThat(held).isGreaterThan(5 * seeds);
+    }
+
+    @Test
     void runsAlikeForTheSameSeed() {
         assertThat(run(5, Set.of()).toString()).isEqualTo(run(5, Set.of()).toString());
     }
@@ -58,7 +88,7 @@ final class ClusterSimulationTest {
     void noticesTheMistake(Deviation mistake) {
         for (long seed = mistake.likelySeed(); seed < mistake.likelySeed() + 2_000; seed++) {
             try {
-                new World(seed, EnumSet.of(mistake)).runUntil(DURATION);
+                new World(seed, EnumSet.of(mistake), mistake.workload()).runUntil(DURATION);
             } catch (InvariantBroken e) {
                 System.out.println(mistake + " noticed with seed " + seed + ": " + e.getMessage());
                 return;
@@ -68,7 +98,7 @@ final class ClusterSimulationTest {
     }
 
     private static Stream<Deviation> mistakes() {
-        return Deviation.of(Workload.KEYS);
+        return Stream.of(Workload.KEYS, Workload.SEARCHES).flatMap(Deviation::of);
     }
 
     private static Tally run(long seed, Set<Deviation> deviations) {

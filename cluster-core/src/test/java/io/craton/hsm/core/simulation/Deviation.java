@@ -48,6 +48,27 @@ enum Deviation {
     /** A PIN is checked before the attempt is recorded. */
     PIN_CHECKED_BEFORE_COUNTED(1),
 
+    /** The leader grants a search lease without confirming its leadership. */
+    SEARCH_LEASE_WITHOUT_CONFIRMATION(Workload.SEARCHES, 1),
+    /** The holder counts its search lease from the answer. */
+    SEARCH_LEASE_COUNTED_FROM_THE_REPLY(Workload.SEARCHES, 2),
+    /** The leader grants search leases while it writes a change. */
+    SEARCH_LEASE_DURING_A_WRITE(Workload.SEARCHES, 1),
+    /** A restarted token grants search leases although the last write of its predecessor may still be committed. */
+    SEARCH_LEASE_AFTER_A_FAILED_WRITE(Workload.SEARCHES, 13),
+    /** A new leader changes objects while the search leases of its predecessor are valid. */
+    EARLIER_SEARCH_LEASES_IGNORED(Workload.SEARCHES, 13),
+    /** A change is written as soon as its invalidations are sent. */
+    WRITTEN_BEFORE_INVALIDATED(Workload.SEARCHES, 2),
+    /** A result is cached although its invalidation has overtaken it. */
+    OVERTAKEN_RESULT_CACHED(Workload.SEARCHES, 2),
+    /** A result that came without a leadership check is returned although no lease covers it. */
+    UNCONFIRMED_RESULT_USED_WITHOUT_A_LEASE(Workload.SEARCHES, 1),
+    /** As with key leases, a creation notifies no node. */
+    CREATION_INVALIDATES_NOTHING(Workload.SEARCHES, 1),
+    /** As with key leases, a login waits for no node. */
+    LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 1),
+
     /** A node ignores how often the application has moved. */
     MOVES_IGNORED(Workload.MOVES, 1),
     /** The client does not count a late answer from a node it has left as a move. */

@@ -29,6 +29,7 @@ final class Edge {
     private final Map<Long, Operation> fetches = new HashMap<>();
     private final Map<Use, KeyEntry> cache = new HashMap<>();
     private final Encryptions encryptions;
+    private final SearchHolder searches;
     private HeldLease lease;
     private long grant;
     private long settledStamp;
@@ -40,6 +41,7 @@ final class Edge {
         this.world = world;
         this.node = node;
         this.encryptions = new Encryptions(world, node);
+        this.searches = new SearchHolder(world, node);
         this.lease = HeldLease.none(node.clock().nanos());
     }
 
@@ -87,6 +89,7 @@ final class Edge {
             case Message.Settled(long stamp) -> settledStamp = Math.max(settledStamp, stamp);
             case Message.Reserved it -> encryptions.reserved(it);
             case Message.Encrypt it -> encryptions.encrypt(it);
+            case Message.ForSearchHolder it -> searches.receive(it);
             case Message.Sign it -> begin(new Operation(new Use(it.application(), it.key()), MAX_ATTEMPTS));
         }
     }

@@ -6,9 +6,11 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.session.CommittedVersion;
 import io.craton.hsm.core.session.Receipt;
+import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,22 @@ sealed interface Message {
     record Confirm(int node, long stamp, long settledStamp) implements ForToken {}
 
     record Settled(long stamp) implements ForEdge {}
+
+    sealed interface ForSearchHolder extends ForEdge {}
+
+    sealed interface ForSearchGrantor extends ForToken {}
+
+    /** @param label see {@link SearchModel#template} */
+    record Search(ApplicationId application, int label) implements ForSearchHolder {}
+
+    record LeaseSearch(int node, long ask, Search search, boolean needsLease, boolean wantsToCache)
+            implements ForSearchGrantor {}
+
+    record Searched(long ask, List<ObjectHandle> objects, Optional<SearchGrant> grant) implements ForSearchHolder {}
+
+    record Invalidate(int leader, Invalidation invalidation) implements ForSearchHolder {}
+
+    record ConfirmInvalidation(int node, long term, long version) implements ForSearchGrantor {}
 
     record Sign(ApplicationId application, ObjectHandle key) implements ForEdge {}
 

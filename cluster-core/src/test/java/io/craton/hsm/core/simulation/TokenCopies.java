@@ -19,11 +19,11 @@ final class TokenCopies {
     }
 
     void ready(long term) {
-        world.slots().forEach(slot -> start(slot, term));
+        world.slots().forEach(slot -> start(slot, term, false));
     }
 
-    private void start(SlotId slot, long term) {
-        living.add(new TokenCopy(world, node, this, term, slot));
+    private void start(SlotId slot, long term, boolean isRestart) {
+        living.add(new TokenCopy(world, node, this, term, slot, isRestart));
     }
 
     /** The copies stop after a delay. */
@@ -47,7 +47,7 @@ final class TokenCopies {
         stop(copy);
         node.after(world.between(0, 10 * World.MILLI), _ -> {
             if (isPresent(copy) && of(copy.slot()).stream().noneMatch(this::isPresent)) {
-                start(copy.slot(), copy.term());
+                start(copy.slot(), copy.term(), true);
             }
         });
     }

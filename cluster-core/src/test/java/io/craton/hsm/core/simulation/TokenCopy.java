@@ -36,6 +36,7 @@ final class TokenCopy {
     private final SlotId slot;
     private final long writer;
     private final LeaseGrantor leases;
+    private final SearchGrantor searches;
     private final Deque<Runnable> stash = new ArrayDeque<>();
     private final Set<RequestId> checkingPin = new HashSet<>();
 
@@ -47,7 +48,7 @@ final class TokenCopy {
     private boolean persisting;
     private boolean stopped;
 
-    TokenCopy(World world, Node node, TokenCopies copies, long term, SlotId slot) {
+    TokenCopy(World world, Node node, TokenCopies copies, long term, SlotId slot, boolean isRestart) {
         this.world = world;
         this.node = node;
         this.copies = copies;
@@ -58,6 +59,8 @@ final class TokenCopy {
         this.chronicle = recovered(written.chronicle());
         this.head = written.head();
         this.leases = new LeaseGrantor(world, node, term, this::chronicle);
+        this.searches = new SearchGrantor(world, node, term, isRestart, chronicle.state(), () -> !stopped);
+        world.searches().known(head, chronicle.state());
         leases.open();
         tick();
     }
@@ -91,6 +94,7 @@ final class TokenCopy {
             case Message.Fetch it -> leases.fetch(it);
             case Message.GiveBack it -> leases.givenBack(it);
             case Message.Confirm it -> leases.confirmed(it);
+            case Message.ForSearchGrantor it -> searches.receive(it);
             case Message.Reserve it -> inTurn(() -> reserve(it));
             case Message.Relayed it -> {
                 relayed.put(it.request().cause().request(), it);
@@ -206,8 +210,11 @@ final class TokenCopy {
         switch (TokenMachine.decide(chronicle.state(), command)) {
             case Decision.Refused<TokenEvent>(Fault fault) -> refuse(cause, operation, fault);
             case Decision.Repeated<TokenEvent>(Result result, boolean _) -> repeated(cause, operation, result);
-            case Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result) ->
-                persist(events, () -> proceed(cause, operation, events, result));
+            case Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result) -> {
+                if (searches.admits(events, () -> inTurn(() -> decide(cause, operation, command)))) {
+                    persist(events, () -> proceed(cause, operation, events, result));
+                }
+            }
         }
     }
 
@@ -276,6 +283,10 @@ final class TokenCopy {
                 persisted(events, then);
             }
         });
+        if (world.workload() == World.Workload.SEARCHES && !world.isCalm() && world.chance(200)) {
+            // The write times out, and may be committed after the next copy has recovered.
+            copies.failed(this);
+        }
     }
 
     private void persisted(List<TokenEvent> events, Runnable then) {
@@ -285,6 +296,8 @@ final class TokenCopy {
             chronicle = chronicle.after(event);
             head++;
         }
+        searches.written(chronicle.state());
+        world.searches().known(head, chronicle.state());
         leases.announce(before, events, fromStamp, chronicle.state().stamp());
         then.run();
         persisting = false;

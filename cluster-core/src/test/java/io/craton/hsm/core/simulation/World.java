@@ -50,7 +50,9 @@ final class World {
 
     private final RandomGenerator random;
     private final Set<Deviation> deviations;
+    private final Workload workload;
     private final List<SlotId> slots;
+    private final SearchModel searches = new SearchModel();
     private final PriorityQueue<Scheduled> queue = new PriorityQueue<>();
     private final Invariants invariants = new Invariants();
     private final Network network;
@@ -72,6 +74,8 @@ final class World {
         KEYS(List.of(TOKEN)),
         /** As {@link #MOVES}, but they accept receipts. In every third run, one of them is malicious. */
         RECEIPTS(List.of(TOKEN, IDLE_TOKEN)),
+        /** Like {@link #KEYS}, and they also search at every node. */
+        SEARCHES(List.of(TOKEN)),
         /** They work at one node at a time, and move. On the idle token they only have sessions, which they seldom use. */
         MOVES(List.of(TOKEN, IDLE_TOKEN));
 
@@ -89,6 +93,7 @@ final class World {
     World(long seed, Set<Deviation> deviations, Workload workload) {
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         this.deviations = deviations;
+        this.workload = workload;
         this.slots = workload.slots;
         this.network = new Network(this, seed % 5 == 2);
         int size = seed % 4 == 0 ? 5 : 3;
@@ -97,6 +102,10 @@ final class World {
         }
         switch (workload) {
             case KEYS -> useKeys(seed);
+            case SEARCHES -> {
+                useKeys(seed);
+                clients.forEach(Client::searchRegularly);
+            }
             case MOVES, RECEIPTS -> {
                 for (int i = 0; i < 2; i++) {
                     Optional<ReceiptHolder> receipts = workload == Workload.RECEIPTS
@@ -220,6 +229,14 @@ final class World {
 
     Invariants invariants() {
         return invariants;
+    }
+
+    Workload workload() {
+        return workload;
+    }
+
+    SearchModel searches() {
+        return searches;
     }
 
     Nemesis nemesis() {

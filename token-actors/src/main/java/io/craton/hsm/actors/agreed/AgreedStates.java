@@ -41,7 +41,7 @@ public final class AgreedStates implements AutoCloseable {
                         consensus,
                         Set.of(GROUP),
                         AgreedMessage.class,
-                        (number, term, _, _) -> keeper(number, byNumber, consensus, term),
+                        (number, tenure, _) -> keeper(number, byNumber, consensus, tenure.term()),
                         RouterLimits.DEFAULT),
                 consensus);
     }

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.LeaseTerms;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -62,6 +63,7 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
     private Behavior<EdgeMessage> handle(EdgeMessage message) {
         switch (message) {
             case EdgeMessage.Revoke it -> revoke(it);
+            case EdgeMessage.Invalidate it -> invalidate(it);
             case EdgeMessage.Evict it -> evict(it);
             case EdgeMessage.Host(EdgeSession session, boolean hasJournal) -> host(session, hasJournal);
             case EdgeMessage.Settled(SlotId slot, long stamp) -> {
@@ -96,6 +98,16 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
         it.confirmTo()
                 .tell(new TokenMessage.ConfirmRevocation(
                         wiring.consensus().self(), token.stamp(), token.settledStamp()));
+    }
+
+    private void invalidate(EdgeMessage.Invalidate it) {
+        if (isKnown(it.slot())) {
+            Invalidation invalidation = it.invalidation();
+            wiring.registry().token(it.slot()).searches().invalidate(invalidation, System.nanoTime());
+            it.confirmTo()
+                    .tell(new TokenMessage.ConfirmInvalidation(
+                            wiring.consensus().self(), invalidation.term(), invalidation.toVersion()));
+        }
     }
 
     private void evict(EdgeMessage.Evict it) {

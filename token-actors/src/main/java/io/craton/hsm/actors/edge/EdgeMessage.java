@@ -6,6 +6,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.Invalidation;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -33,6 +34,9 @@ public sealed interface EdgeMessage extends ClusterMessage {
 
     /** All revocations up to {@code stamp} have taken effect everywhere. Nodes remember this for the next leader. */
     record Settled(SlotId slot, long stamp) implements EdgeMessage {}
+
+    /** A token's leader is about to write a change that affects cached searches. The node drops them and confirms. */
+    record Invalidate(SlotId slot, Invalidation invalidation, ActorRef<TokenMessage> confirmTo) implements EdgeMessage {}
 
     /**
      * An operator closed one or all of an application's sessions, so the node must stop its copies. Sent before the

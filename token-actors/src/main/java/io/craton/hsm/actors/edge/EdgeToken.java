@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.HeldLease;
 import io.craton.hsm.core.lease.HeldLease.Entries;
+import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ final class EdgeToken {
      */
     private final Map<ApplicationId, Role> logins = new ConcurrentHashMap<>();
 
+    private final SearchCache searches = new SearchCache(System.nanoTime());
+
     private volatile HeldLease lease = HeldLease.none(System.nanoTime());
 
     /** The grant number of the last accepted renewal. Guarded by this. */
@@ -52,6 +55,11 @@ final class EdgeToken {
 
     SlotId slot() {
         return slot;
+    }
+
+    /** The cached searches, which have a lease of their own. */
+    SearchCache searches() {
+        return searches;
     }
 
     long stamp() {
@@ -102,6 +110,7 @@ final class EdgeToken {
     synchronized Grant giveBack() {
         Grant latest = new Grant(lease.term(), grant);
         apply(lease.givenBack(System.nanoTime()), List.of(), List.of());
+        searches.clear();
         return latest;
     }
 

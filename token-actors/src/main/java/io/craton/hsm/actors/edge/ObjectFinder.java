@@ -2,8 +2,6 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.FoundObjects;
-import io.craton.hsm.actors.token.TokenMessage;
-import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -23,23 +21,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Searches the token objects at the leader, and then the session objects of all the application's sessions. Without a
+ * Searches the token objects, and then the session objects of all the application's sessions. Without a
  * majority, searches this node's copies of both if the minority policy allows it. Thread-safe.
  */
 final class ObjectFinder {
-    private final TokenClient tokens;
+    private final TokenSearch inTokens;
     private final SessionRegistry registry;
     private final SessionService sessions;
     private final ReplicaObjects replica;
     private final BuiltInObjects builtIn;
 
     ObjectFinder(
-            TokenClient tokens,
+            TokenSearch inTokens,
             SessionRegistry registry,
             SessionService sessions,
             ReplicaObjects replica,
             BuiltInObjects builtIn) {
-        this.tokens = tokens;
+        this.inTokens = inTokens;
         this.registry = registry;
         this.sessions = sessions;
         this.replica = replica;
@@ -63,7 +61,7 @@ final class ObjectFinder {
             boolean inToken = !after.isSessionObject() && !place.equals(Optional.of(AttributeValue.of(false)));
             boolean inSessions = !place.equals(Optional.of(AttributeValue.of(true)));
             Outcome<List<ObjectHandle>> ofToken =
-                    inToken ? findInToken(call, session, wanted, after, limit) : Outcome.done(List.of());
+                    inToken ? inTokens.find(call, session, wanted, after, limit) : Outcome.done(List.of());
             Outcome<FoundObjects> found = ofToken.flatMap(handles -> handles.size() == limit || !inSessions
                     ? Outcome.done(new FoundObjects(handles, handles.size() < limit))
                     : findInSessions(call, session, wanted).map(more -> page(handles, more, after, limit)));
@@ -104,32 +102,6 @@ final class ObjectFinder {
         int taken = Math.min(rest.size(), limit - page.size());
         page.addAll(rest.subList(0, taken));
         return new FoundObjects(List.copyOf(page), taken == rest.size());
-    }
-
-    private Outcome<List<ObjectHandle>> findInToken(
-            Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        List<ObjectHandle> found = new ArrayList<>();
-        while (true) {
-            ObjectHandle last = found.isEmpty() ? after : found.getLast();
-            int page = Math.min(limit - found.size(), TokenReply.MAX_FOUND);
-            TokenReply reply = tokens.ask(
-                    session.handle().slot(),
-                    call.deadlineNanos(),
-                    replyTo -> new TokenMessage.FindObjects(
-                            call.application(), session.handle(), wanted, last, page, replyTo));
-            switch (reply) {
-                case TokenReply.Found(List<ObjectHandle> more) -> {
-                    found.addAll(more);
-                    if (more.size() < page || found.size() == limit) {
-                        return Outcome.done(found);
-                    }
-                }
-                case TokenReply.Refusal(Fault fault) -> {
-                    return Outcome.refused(fault);
-                }
-                case TokenReply other -> throw SessionService.unexpected(other);
-            }
-        }
     }
 
     private Outcome<List<ObjectHandle>> findInSessions(Call call, EdgeSession session, Attributes wanted) {

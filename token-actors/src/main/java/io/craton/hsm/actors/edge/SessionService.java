@@ -334,6 +334,7 @@ final class SessionService {
             case TokenReply.Repeated _,
                     TokenReply.Viewed _,
                     TokenReply.Found _,
+                    TokenReply.LeasedSearch _,
                     TokenReply.SessionFacts _,
                     TokenReply.Attached _,
                     TokenReply.LeasedObject _,

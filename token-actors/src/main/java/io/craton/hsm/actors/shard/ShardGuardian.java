@@ -131,7 +131,8 @@ final class ShardGuardian<T extends ClusterMessage> extends AbstractBehavior<Sha
 
     private ActorRef<T> startToken(int slot, LeaderReady ready) {
         long sinceNanos = endedNanos.getOrDefault(slot, ready.readyNanos());
-        Behavior<T> token = behavior.create(new SlotId(slot), ready.term(), sinceNanos, getContext());
+        Tenure tenure = new Tenure(ready.term(), sinceNanos, endedNanos.containsKey(slot));
+        Behavior<T> token = behavior.create(new SlotId(slot), tenure, getContext());
         started++;
         ActorRef<T> started = getContext().spawn(token, "slot-" + slot + "-" + ready.term() + "-" + this.started);
         getContext().watchWith(started, new TokenStopped(slot, started));

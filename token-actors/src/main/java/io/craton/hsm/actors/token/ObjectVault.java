@@ -95,6 +95,18 @@ final class ObjectVault implements AutoCloseable {
 
     /** The object's attributes; empty for a private object while nobody is logged in. */
     Optional<Attributes> attributes(StoredObject object, TokenState state) {
+        Optional<Attributes> read = peek(object, state);
+        Opened known = opened.get(object.handle());
+        if (read.isPresent() && (known == null || known.stored() != object)) {
+            forget(object.handle());
+            opened.put(object.handle(), new Opened(object, read.get()));
+            index.add(object.handle(), read.get());
+        }
+        return read;
+    }
+
+    /** Like {@link #attributes}, without adding to the index: the object may belong to a change that is not written. */
+    Optional<Attributes> peek(StoredObject object, TokenState state) {
         follow(state);
         Opened known = opened.get(object.handle());
         if (known != null && known.stored() == object) {
@@ -106,11 +118,7 @@ final class ObjectVault implements AutoCloseable {
         byte[] encoded = object.isPrivate()
                 ? openKept(object.attributes(), object)
                 : object.attributes().toByteArray();
-        Attributes attributes = AttributesCodec.decode(encoded);
-        forget(object.handle());
-        opened.put(object.handle(), new Opened(object, attributes));
-        index.add(object.handle(), attributes);
-        return Optional.of(attributes);
+        return Optional.of(AttributesCodec.decode(encoded));
     }
 
     private void forget(ObjectHandle handle) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.Consensus;
+import io.craton.hsm.actors.FoundObjects;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.TokenState;
@@ -26,6 +27,7 @@ final class ReadHandler {
     private final TokenReader reader;
     private final TokenAdministration administration;
     private final Revocations revocations;
+    private final SearchLeases searches;
 
     ReadHandler(
             ActorContext<TokenMessage> context,
@@ -34,7 +36,8 @@ final class ReadHandler {
             long term,
             TokenReader reader,
             TokenAdministration administration,
-            Revocations revocations) {
+            Revocations revocations,
+            SearchLeases searches) {
         this.context = context;
         this.consensus = consensus;
         this.group = group;
@@ -42,6 +45,7 @@ final class ReadHandler {
         this.reader = reader;
         this.administration = administration;
         this.revocations = revocations;
+        this.searches = searches;
     }
 
     void answer(TokenState state, TokenMessage.Question question) {
@@ -52,6 +56,7 @@ final class ReadHandler {
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),
                         now -> it.replyTo().tell(reader.find(now, it)));
+            case TokenMessage.LeaseSearch it -> search(state, it);
             case TokenMessage.ReadSession it ->
                 whenGone(
                         taken -> taken.isShownTo(it.application()),
@@ -93,6 +98,30 @@ final class ReadHandler {
                 }
             });
         }
+    }
+
+    /**
+     * A node that has a search lease is answered immediately. That is safe: the node accepts the answer only if its
+     * lease from this actor was valid at the request, and no successor changes an object or a login before that lease
+     * ends. A refusal and a new lease need a leadership check.
+     */
+    private void search(TokenState state, TokenMessage.LeaseSearch it) {
+        Predicate<Revocation> shown = taken -> taken.isShownBySearch(it.application());
+        if (it.needsLease() || !searches.mayGrant() || !state.hasSession(it.application(), it.session())) {
+            whenGone(shown, now -> it.replyTo().tell(searched(now, it, true)));
+        } else if (!revocations.defers(shown, () -> context.getSelf().tell(it))) {
+            it.replyTo().tell(searched(state, it, false));
+        }
+    }
+
+    private TokenReply searched(TokenState state, TokenMessage.LeaseSearch it, boolean isConfirmed) {
+        TokenReply reply = reader.find(
+                state,
+                new TokenMessage.FindObjects(
+                        it.application(), it.session(), it.wanted(), FoundObjects.START, it.limit(), it.replyTo()));
+        return reply instanceof TokenReply.Found found && searches.mayGrant()
+                ? searches.grant(it, found.objects(), isConfirmed)
+                : reply;
     }
 
     /**

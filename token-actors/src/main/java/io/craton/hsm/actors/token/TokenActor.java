@@ -2,6 +2,7 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.crypto.PinScheduler;
+import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.OwnerId;
@@ -78,6 +79,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final ActorContext<TokenMessage> context;
     private final ObjectVault vault;
     private final Revocations revocations;
+    private final SearchLeases searches;
     private final PinService pins;
     private final TokenReader reader;
     private final ReadHandler reads;
@@ -89,15 +91,11 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
      */
     private final List<SessionHandle> ended = new ArrayList<>();
 
-    /**
-     * The actor of {@code slot}'s token in {@code group}.
-     *
-     * @param sinceNanos the time since which no other actor has served the token
-     */
+    /** The actor of {@code slot}'s token in {@code group}. */
     public static Behavior<TokenMessage> create(
-            TokenEnvironment environment, SlotId slot, int group, long term, long sinceNanos) {
+            TokenEnvironment environment, SlotId slot, int group, Tenure tenure) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new TokenActor(environment, slot, group, term, sinceNanos, context, timers)));
+                timers -> new TokenActor(environment, slot, group, tenure, context, timers)));
     }
 
     /** The persistence id of the token in {@code slot}. */
@@ -109,18 +107,18 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             TokenEnvironment environment,
             SlotId slot,
             int group,
-            long term,
-            long sinceNanos,
+            Tenure tenure,
             ActorContext<TokenMessage> context,
             TimerScheduler<TokenMessage> timers) {
         super(PersistenceId.ofUniqueId(persistenceId(environment.consensus(), slot, group)));
         this.environment = environment;
         this.slot = slot;
-        this.term = term;
-        this.sinceNanos = sinceNanos;
+        this.term = tenure.term();
+        this.sinceNanos = tenure.sinceNanos();
         this.context = context;
         this.vault = new ObjectVault(slot, environment.clusterKey());
         this.revocations = new Revocations(environment, slot, group, term, sinceNanos, context.getSelf(), timers);
+        this.searches = new SearchLeases(environment, slot, tenure, vault, context.getSelf(), timers);
         this.pins = new PinService(
                 slot,
                 environment.crypto(),
@@ -136,7 +134,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 term,
                 reader,
                 new TokenAdministration(vault, reader),
-                revocations);
+                revocations,
+                searches);
         this.orphans = new Orphans(sinceNanos);
         this.resealer = new Resealer(environment.clusterKey());
         timers.startTimerWithFixedDelay(TokenMessage.Internal.FindOrphans.FIND_ORPHANS, ORPHAN_INTERVAL);
@@ -245,10 +244,12 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 it.replyTo().tell(new TokenReply.Answer(Result.NOTHING));
             }
             case TokenMessage.ConfirmRevocation it -> revocations.confirmed(it);
+            case TokenMessage.ConfirmInvalidation it -> searches.confirmed(it);
             case TokenMessage.Internal.Flush _ -> {
                 return flush(state);
             }
             case TokenMessage.Internal.Tick _ -> revocations.tick();
+            case TokenMessage.Internal.Release _ -> searches.release();
             case TokenMessage.Internal.FindOrphans _ -> detachOrphans(state);
             case TokenMessage.Internal.Continue it -> it.next().accept(state);
         }
@@ -298,22 +299,25 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     /**
      * Decides the waiting changes in order, each on the state left by the previous one, and persists all their events
-     * in one write.
+     * in one write. A change that affects cached searches is left out, and decided again when they are invalidated.
      */
     private Effect<TokenEvent, TokenState> flush(TokenState state) {
-        List<Pending> batch = new ArrayList<>(pending.subList(0, Math.min(pending.size(), MAX_BATCH)));
-        pending.subList(0, batch.size()).clear();
+        List<Pending> taken = new ArrayList<>(pending.subList(0, Math.min(pending.size(), MAX_BATCH)));
+        pending.subList(0, taken.size()).clear();
         if (!pending.isEmpty()) {
             context.getSelf().tell(TokenMessage.Internal.Flush.FLUSH);
         }
         List<TokenEvent> events = new ArrayList<>();
-        List<Decided> decisions = new ArrayList<>(batch.size());
+        List<Consumer<TokenState>> continuations = new ArrayList<>(taken.size());
         RevokedAccess revokedAccess = new RevokedAccess();
         TokenState folded = state;
-        for (Pending next : batch) {
+        for (Pending next : taken) {
             Decision<TokenEvent> decision = next.decide().apply(folded);
             boolean revoked = false;
             if (decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> happened, Result _)) {
+                if (!searches.admits(folded, happened, () -> enqueue(next.decide(), next.next()))) {
+                    continue;
+                }
                 for (TokenEvent event : happened) {
                     TokenState after = TokenMachine.evolve(folded, event);
                     revoked |= revokedAccess.add(folded, event, after);
@@ -321,19 +325,28 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 }
                 events.addAll(happened);
             }
-            decisions.add(new Decided(decision, revoked));
+            Decided decided = new Decided(decision, revoked);
+            continuations.add(now -> next.next().accept(now, decided));
         }
+        return write(events, revokedAccess, continuations);
+    }
+
+    private Effect<TokenEvent, TokenState> write(
+            List<TokenEvent> events, RevokedAccess revokedAccess, List<Consumer<TokenState>> continuations) {
         if (events.isEmpty()) {
-            reads.onceLeading(now -> complete(batch, decisions, now));
+            if (!continuations.isEmpty()) {
+                reads.onceLeading(now -> continuations.forEach(next -> next.accept(now)));
+            }
             return Effect().none();
         }
         return Effect().persist(events).thenRun(now -> {
+            searches.written();
             vault.happened(events, now);
             pins.happened(now);
             Evictions.announce(events, slot, environment);
             revokedAccess.taken().ifPresent(revocations::announce);
             forgetEnded();
-            complete(batch, decisions, now);
+            continuations.forEach(next -> next.accept(now));
         });
     }
 
@@ -351,12 +364,6 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                                 .map(object -> vault.reseal(object, state))
                                 .toList())
                 : command;
-    }
-
-    private static void complete(List<Pending> batch, List<Decided> decisions, TokenState now) {
-        for (int i = 0; i < batch.size(); i++) {
-            batch.get(i).next().accept(now, decisions.get(i));
-        }
     }
 
     /**

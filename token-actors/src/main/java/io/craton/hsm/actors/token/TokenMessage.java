@@ -74,6 +74,23 @@ public sealed interface TokenMessage extends ClusterMessage {
             ActorRef<TokenReply> replyTo)
             implements Question {}
 
+    /**
+     * Like {@link FindObjects}, for the first page of a search, from a node that caches searches.
+     *
+     * @param needsLease whether the node wants a new or renewed search lease
+     * @param wantsToCache whether the node wants to cache the result
+     */
+    record LeaseSearch(
+            ApplicationId application,
+            SessionHandle session,
+            Attributes wanted,
+            int limit,
+            String node,
+            boolean needsLease,
+            boolean wantsToCache,
+            ActorRef<TokenReply> replyTo)
+            implements Question {}
+
     record ReadSession(ApplicationId application, SessionHandle session, ActorRef<TokenReply> replyTo)
             implements Question {}
 
@@ -178,6 +195,9 @@ public sealed interface TokenMessage extends ClusterMessage {
      */
     record ConfirmRevocation(String node, long stamp, long settledStamp) implements TokenMessage {}
 
+    /** The node has applied all invalidations of cached searches up to {@code version}. */
+    record ConfirmInvalidation(String node, long term, long version) implements TokenMessage {}
+
     /** Messages from the actor to itself. They never leave the node. */
     sealed interface Internal extends TokenMessage {
         /** Decide and persist every change that is waiting. */
@@ -188,6 +208,11 @@ public sealed interface TokenMessage extends ClusterMessage {
         /** Check the unsettled revocations. */
         enum Tick implements Internal {
             TICK
+        }
+
+        /** Check the changes that wait for search leases to expire. */
+        enum Release implements Internal {
+            RELEASE
         }
 
         /** Look for applications whose nodes are permanently gone. */

@@ -11,6 +11,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.Result;
 import java.util.List;
@@ -32,6 +33,9 @@ public sealed interface TokenReply extends ClusterMessage {
 
     /** A page of handles in ascending order. A page shorter than requested is the last. */
     record Found(List<ObjectHandle> objects) implements TokenReply {}
+
+    /** Like {@link Found}, with the terms on which the node may use and cache the handles. */
+    record LeasedSearch(List<ObjectHandle> objects, SearchGrant grant) implements TokenReply {}
 
     record SessionFacts(boolean readWrite, Optional<Role> login, long term, long stamp) implements TokenReply {}
 

@@ -29,6 +29,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -121,6 +123,8 @@ public final class MessageRegistry {
             new Entry(230, TokenEvent.Cause.class),
             new Entry(231, NewObject.class),
             new Entry(232, TokenCommand.End.class),
+            new Entry(236, TokenMessage.LeaseSearch.class),
+            new Entry(237, TokenMessage.ConfirmInvalidation.class),
             new Entry(240, TokenReply.Answer.class),
             new Entry(241, TokenReply.Refusal.class),
             new Entry(242, TokenReply.Viewed.class),
@@ -135,6 +139,8 @@ public final class MessageRegistry {
             new Entry(251, Result.Session.class),
             new Entry(252, Result.Objects.class),
             new Entry(253, TokenReply.Repeated.class),
+            new Entry(256, TokenReply.LeasedSearch.class),
+            new Entry(257, SearchGrant.class),
             new Entry(260, TokenView.class),
             new Entry(261, TokenView.PinStanding.class));
 
@@ -142,7 +148,9 @@ public final class MessageRegistry {
     private static final List<Entry> SESSION = List.of(
             new Entry(300, EdgeMessage.Revoke.class),
             new Entry(301, EdgeMessage.Evict.class),
-            new Entry(302, EdgeMessage.Settled.class));
+            new Entry(302, EdgeMessage.Settled.class),
+            new Entry(305, EdgeMessage.Invalidate.class),
+            new Entry(306, Invalidation.class));
 
     /** 400 to 499: administration. */
     private static final List<Entry> ADMIN = List.of(

@@ -35,15 +35,17 @@ class ShardGuardianTest {
     private final List<String> stopped = new CopyOnWriteArrayList<>();
     private final CountDownLatch mayStop = new CountDownLatch(1);
     private volatile long sinceNanos;
+    private volatile boolean isRestart;
     private final TestProbe<Object> probe = kit.createTestProbe();
     private ActorRef<ShardMessage> guardian =
             kit.<ShardMessage>createTestProbe().ref();
 
     @BeforeEach
     void start() {
-        guardian = kit.spawn(ShardGuardian.of(1, moving.viewOf("n1"), Ping.class, (slot, term, sinceNanos, context) -> {
-            this.sinceNanos = sinceNanos;
-            return token(slot.value() + "@" + term);
+        guardian = kit.spawn(ShardGuardian.of(1, moving.viewOf("n1"), Ping.class, (slot, tenure, context) -> {
+            this.sinceNanos = tenure.sinceNanos();
+            this.isRestart = tenure.isRestart();
+            return token(slot.value() + "@" + tenure.term());
         }));
     }
 
@@ -123,6 +125,7 @@ class ShardGuardianTest {
         send(7, "a");
         assertThat(probe.receiveMessage()).isEqualTo(new Pong("7@3", "a"));
         assertThat(sinceNanos).isEqualTo(ready);
+        assertThat(isRestart).isFalse();
         long beforeTheEnd = System.nanoTime();
         send(7, FAIL);
         await().untilAsserted(() -> assertThat(stopped).hasSize(1));
@@ -132,6 +135,7 @@ class ShardGuardianTest {
         });
         assertThat(made).containsExactly("7@3", "7@3");
         assertThat(sinceNanos - beforeTheEnd).isPositive();
+        assertThat(isRestart).isTrue();
     }
 
     @Test

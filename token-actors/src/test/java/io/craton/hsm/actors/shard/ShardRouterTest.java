@@ -63,7 +63,7 @@ class ShardRouterTest {
                             moving.viewOf(name),
                             Set.of(1),
                             Ping.class,
-                            (slot, term, readyNanos, context) -> token(name),
+                            (slot, tenure, context) -> token(name),
                             LIMITS));
         }
     }

@@ -20,6 +20,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
@@ -113,6 +115,7 @@ class TravellingMessagesTest {
         assertTravels(new EdgeMessage.Revoke(
                 SLOT, 4, 17, 19, List.of(OBJECT), List.of(APPLICATION), List.of(APPLICATION), token));
         assertTravels(new EdgeMessage.Settled(SLOT, 19));
+        assertTravels(new EdgeMessage.Invalidate(SLOT, new Invalidation(4, 7, 9, List.of(0L, 1L << 40)), token));
         assertTravels(new EdgeMessage.Evict(SLOT, APPLICATION, Optional.of(SESSION)));
         assertTravels(new EdgeMessage.Revoke(SLOT, 4, 0, 1, List.of(), List.of(), List.of(), token));
     }
@@ -164,6 +167,8 @@ class TravellingMessagesTest {
                 new TokenMessage.View(replyTo),
                 new TokenMessage.ViewAs(APPLICATION, replyTo),
                 new TokenMessage.FindObjects(APPLICATION, SESSION, Attributes.NONE, OBJECT, 100, replyTo),
+                new TokenMessage.LeaseSearch(APPLICATION, SESSION, ATTRIBUTES, 100, "n2", true, false, replyTo),
+                new TokenMessage.ConfirmInvalidation("n3", 4, -7),
                 new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", replyTo),
@@ -190,6 +195,7 @@ class TravellingMessagesTest {
                 new TokenReply.Repeated(new TokenReply.Answer(Result.NOTHING)),
                 new TokenReply.Viewed(view),
                 new TokenReply.Found(List.of(OBJECT)),
+                new TokenReply.LeasedSearch(List.of(OBJECT), new SearchGrant(4, -7, true, List.of(1L, 1L << 40))),
                 new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21),
                 new TokenReply.SessionFacts(false, Optional.empty(), 4, 21),
                 new TokenReply.LeasedObject(OBJECT, true, BLOB, ATTRIBUTES, Optional.of(BLOB), Optional.empty(), 4, 21),
