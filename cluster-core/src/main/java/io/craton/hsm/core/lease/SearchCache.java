@@ -90,7 +90,8 @@ public final class SearchCache {
      *
      * @param askedNanos the time before the request was sent, from which the lease is counted
      */
-    public synchronized boolean answered(Search search, List<ObjectHandle> objects, SearchGrant grant, long askedNanos) {
+    public synchronized boolean answered(
+            Search search, List<ObjectHandle> objects, SearchGrant grant, long askedNanos) {
         if (grant.isConfirmed() && isBefore(grant.term(), grant.version())) {
             startOver(grant.term(), grant.version(), askedNanos);
         }

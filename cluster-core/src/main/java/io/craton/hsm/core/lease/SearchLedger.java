@@ -133,7 +133,8 @@ public final class SearchLedger {
     /** Records that the node has applied all invalidations up to {@code version}. Call {@link #release} afterwards. */
     public void confirmed(String node, long confirmedTerm, long version) {
         if (confirmedTerm == term) {
-            unconfirmed.removeIf(it -> it.node().equals(node) && it.invalidation().toVersion() <= version);
+            unconfirmed.removeIf(
+                    it -> it.node().equals(node) && it.invalidation().toVersion() <= version);
         }
     }
 

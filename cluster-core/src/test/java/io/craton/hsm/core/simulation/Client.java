@@ -67,8 +67,7 @@ final class Client {
 
     /** Searches on any node, much more often than a search lease expires. */
     void searchRegularly() {
-        world.network()
-                .fromClient(world.anyNode().index(), new Message.Search(id, world.pick(SearchModel.LABELS + 1)));
+        world.network().fromClient(world.anyNode().index(), new Message.Search(id, world.pick(SearchModel.LABELS + 1)));
         world.after(world.between(World.MILLI, 20 * World.MILLI), this::searchRegularly);
     }
 

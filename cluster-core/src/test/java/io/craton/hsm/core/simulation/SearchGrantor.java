@@ -28,9 +28,8 @@ final class SearchGrantor {
         this.term = term;
         this.state = state;
         this.isAlive = isAlive;
-        long early = world.deviates(Deviation.EARLIER_SEARCH_LEASES_IGNORED)
-                ? 2 * LeaseTerms.SEARCH_DURATION.toNanos()
-                : 0;
+        long early =
+                world.deviates(Deviation.EARLIER_SEARCH_LEASES_IGNORED) ? 2 * LeaseTerms.SEARCH_DURATION.toNanos() : 0;
         this.ledger = new SearchLedger(
                 term,
                 node.clock().nanos() - early,

@@ -127,7 +127,8 @@ public final class Edge implements AutoCloseable {
                 registry,
                 sessions,
                 new ObjectService(registry, sessions, access, crypto),
-                new ObjectFinder(new TokenSearch(client, consensus.self(), level), registry, sessions, replica, builtIn),
+                new ObjectFinder(
+                        new TokenSearch(client, consensus.self(), level), registry, sessions, replica, builtIn),
                 factory,
                 new KeyPairFactory(factory, access, crypto, dispatcher, placement),
                 data,

@@ -36,7 +36,8 @@ public sealed interface EdgeMessage extends ClusterMessage {
     record Settled(SlotId slot, long stamp) implements EdgeMessage {}
 
     /** A token's leader is about to write a change that affects cached searches. The node drops them and confirms. */
-    record Invalidate(SlotId slot, Invalidation invalidation, ActorRef<TokenMessage> confirmTo) implements EdgeMessage {}
+    record Invalidate(SlotId slot, Invalidation invalidation, ActorRef<TokenMessage> confirmTo)
+            implements EdgeMessage {}
 
     /**
      * An operator closed one or all of an application's sessions, so the node must stop its copies. Sent before the

@@ -14,6 +14,7 @@ import io.craton.hsm.core.residency.Residency;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.crypto.seal.Sealer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,9 @@ final class EdgeSession implements SessionChanges.Owner {
         /** The copy's actor has failed, and another one must write its remaining changes. */
         void restart(EdgeSession session);
 
+        /** Called once, before the copy shows its first object. */
+        void ownsObjects(EdgeSession session);
+
         /** Called once, when the copy has stopped. */
         void stopped(EdgeSession session);
     }
@@ -48,6 +52,8 @@ final class EdgeSession implements SessionChanges.Owner {
     private final Map<Long, ActiveOperation> operations = new ConcurrentHashMap<>();
     private final CompletableFuture<EdgeSession> ready;
     private final CompletableFuture<EdgeSession> over = new CompletableFuture<>();
+    private final SessionIndex index = new SessionIndex(stored -> opened(stored).attributes());
+    private volatile boolean isOwner;
     private volatile SessionState state;
     private volatile boolean open = true;
 
@@ -132,6 +138,17 @@ final class EdgeSession implements SessionChanges.Owner {
                 object, _ -> state.object(object).map(this::opened).orElse(null)));
     }
 
+    /** The objects that match {@code wanted}, including private ones. */
+    Map<ObjectHandle, EdgeObject> matching(Attributes wanted) {
+        Map<ObjectHandle, EdgeObject> found = new HashMap<>();
+        for (ObjectHandle candidate : index.candidates(state.objects(), wanted)) {
+            object(candidate)
+                    .filter(object -> object.attributes().matches(wanted))
+                    .ifPresent(object -> found.put(candidate, object));
+        }
+        return found;
+    }
+
     /** Whether a search for {@code wanted} would show a change that a crash can still undo. */
     boolean isInDoubt(Attributes wanted, Call call) {
         return changes.inDoubt(call).stream()
@@ -159,6 +176,10 @@ final class EdgeSession implements SessionChanges.Owner {
 
     @Override
     public void changed(SessionState next, List<StoredObject> touched) {
+        if (!isOwner && !next.objects().isEmpty()) {
+            host.ownsObjects(this);
+            isOwner = true;
+        }
         state = next;
         for (StoredObject object : touched) {
             EdgeObject stale = objects.remove(object.handle());

@@ -14,6 +14,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +84,7 @@ final class ObjectFinder {
                     .filter(entry -> entry.getValue().attributes().matches(wanted))
                     .map(Map.Entry::getKey);
             Stream<ObjectHandle> ofSessions = registry.residencies().sessionsOf(call.application(), slot).stream()
-                    .flatMap(owner -> matching(owner, wanted, object -> !object.needsMajority()).stream());
+                    .flatMap(owner -> handles(owner.matching(wanted), object -> !object.needsMajority()));
             FoundObjects found =
                     page(List.of(), Stream.concat(ofToken, ofSessions).toList(), after, limit);
             return found.handles().isEmpty() && after.equals(FoundObjects.START)
@@ -105,7 +106,7 @@ final class ObjectFinder {
     }
 
     private Outcome<List<ObjectHandle>> findInSessions(Call call, EdgeSession session, Attributes wanted) {
-        return registry.all(call, session.handle().slot())
+        return registry.owners(call, session.handle().slot())
                 .flatMap(all -> findAmong(all, call, session, wanted)
                         .flatMap(found -> onceCertain(found, all, call, session, wanted)));
     }
@@ -129,27 +130,23 @@ final class ObjectFinder {
 
     private Outcome<List<ObjectHandle>> findAmong(
             List<EdgeSession> all, Call call, EdgeSession session, Attributes wanted) {
-        List<EdgeSession> owners =
-                all.stream().filter(owner -> !owner.state().objects().isEmpty()).toList();
-        if (owners.isEmpty()) {
-            return Outcome.done(List.of());
-        }
-        return sessions.login(call, session).map(login -> {
-            boolean asUser = login.equals(Optional.of(Role.USER));
-            return owners.stream()
-                    .flatMap(owner ->
-                            matching(owner, wanted, object -> ObjectRules.visible(object.attributes(), asUser))
-                                    .stream())
+        Map<ObjectHandle, EdgeObject> found = new HashMap<>();
+        all.forEach(owner -> found.putAll(owner.matching(wanted)));
+        // Without a lease, only the leader knows whether the sessions that own objects still exist.
+        boolean needsLogin = session.token().isLeased()
+                ? found.values().stream().anyMatch(EdgeObject::isPrivate)
+                : all.stream().anyMatch(owner -> !owner.state().objects().isEmpty());
+        Outcome<Optional<Role>> login = needsLogin ? sessions.login(call, session) : Outcome.done(Optional.empty());
+        return login.map(role -> {
+            boolean asUser = role.equals(Optional.of(Role.USER));
+            return handles(found, object -> ObjectRules.visible(object.attributes(), asUser))
                     .toList();
         });
     }
 
-    private static List<ObjectHandle> matching(EdgeSession owner, Attributes wanted, Predicate<EdgeObject> isVisible) {
-        return owner.state().objects().keySet().stream()
-                .filter(handle -> owner.object(handle)
-                        .filter(object ->
-                                isVisible.test(object) && object.attributes().matches(wanted))
-                        .isPresent())
-                .toList();
+    private static Stream<ObjectHandle> handles(Map<ObjectHandle, EdgeObject> found, Predicate<EdgeObject> isVisible) {
+        return found.entrySet().stream()
+                .filter(entry -> isVisible.test(entry.getValue()))
+                .map(Map.Entry::getKey);
     }
 }

@@ -65,6 +65,8 @@ final class Residencies implements EdgeSession.Host {
     /** The latest copy of each session that has not stopped yet, even if its application has left. */
     private final Map<SessionHandle, EdgeSession> writers = new ConcurrentHashMap<>();
 
+    private final ObjectOwners owners = new ObjectOwners(residencies, sessions);
+
     /** The result of an event: the copy that was started, if any, and the notifications to send. */
     private record Decided(Optional<EdgeSession> started, List<Effect.OnToken> notices) {}
 
@@ -93,6 +95,10 @@ final class Residencies implements EdgeSession.Host {
     @Nullable
     EdgeSession session(SessionHandle handle) {
         return sessions.get(handle);
+    }
+
+    ObjectOwners owners() {
+        return owners;
     }
 
     /** All copies on this node. */
@@ -200,8 +206,16 @@ final class Residencies implements EdgeSession.Host {
         Presence before = residencies.get(application);
         ResidencyMachine.Transition next = machine.next(before == null ? Presence.Absent.ABSENT : before, event);
         switch (next.presence()) {
-            case Presence.Absent _ -> residencies.remove(application);
-            case Residency here -> residencies.put(application, here);
+            case Presence.Absent _ -> {
+                residencies.remove(application);
+                owners.left(application);
+            }
+            case Residency here -> {
+                if (before == null) {
+                    owners.arrived(application);
+                }
+                residencies.put(application, here);
+            }
         }
         Optional<EdgeSession> started = Optional.empty();
         List<Effect.OnToken> notices = new ArrayList<>();
@@ -258,9 +272,15 @@ final class Residencies implements EdgeSession.Host {
     }
 
     @Override
+    public void ownsObjects(EdgeSession session) {
+        owners.add(session);
+    }
+
+    @Override
     public void stopped(EdgeSession session) {
         happened(session.application(), new Event.Stopped(session.handle(), session.copy()));
         sessions.remove(session.handle(), session);
+        owners.remove(session);
         writers.remove(session.handle(), session);
     }
 

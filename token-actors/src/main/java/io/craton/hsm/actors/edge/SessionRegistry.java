@@ -74,6 +74,11 @@ final class SessionRegistry {
         return listSessions(call, slot).flatMap(_ -> bringAll(call, slot));
     }
 
+    /** Like {@link #all}, but may leave out sessions that have never had an object. */
+    Outcome<List<EdgeSession>> owners(Call call, SlotId slot) {
+        return residencies.owners().of(call, slot).map(Outcome::done).orElseGet(() -> all(call, slot));
+    }
+
     private Outcome<List<EdgeSession>> bringAll(Call call, SlotId slot) {
         try (ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor()) {
             missing(call, slot).forEach(handle -> arrivals.execute(() -> session(call, handle)));

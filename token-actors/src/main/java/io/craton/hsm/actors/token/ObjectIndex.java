@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * Indexes objects by CKA_LABEL and CKA_ID, the attributes that applications search by. Only a prefix of long values is
  * indexed, to bound memory. Not thread-safe.
  */
-final class ObjectIndex {
+public final class ObjectIndex {
     private static final List<AttributeType> INDEXED = List.of(AttributeType.LABEL, AttributeType.ID);
 
     private static final int INDEXED_BYTES = 256;
@@ -25,8 +25,15 @@ final class ObjectIndex {
 
     private final Map<Key, NavigableSet<ObjectHandle>> handles = new HashMap<>();
 
-    static boolean helpsWith(Attributes wanted) {
+    public static boolean helpsWith(Attributes wanted) {
         return INDEXED.stream().anyMatch(wanted::has);
+    }
+
+    /** The part of {@code attributes} that the index uses. */
+    public static Attributes indexedValues(Attributes attributes) {
+        Attributes.Builder values = Attributes.builder();
+        keys(attributes).forEach(key -> values.put(key.type(), key.beginning()));
+        return values.build();
     }
 
     private static List<Key> keys(Attributes attributes) {
@@ -39,14 +46,14 @@ final class ObjectIndex {
         return value.length() <= INDEXED_BYTES ? value : Octets.copyOf(value.toByteArray(), 0, INDEXED_BYTES);
     }
 
-    void add(ObjectHandle handle, Attributes attributes) {
+    public void add(ObjectHandle handle, Attributes attributes) {
         keys(attributes)
                 .forEach(key ->
                         handles.computeIfAbsent(key, _ -> new TreeSet<>()).add(handle));
     }
 
     /** @param attributes the attributes that the object was added with */
-    void remove(ObjectHandle handle, Attributes attributes) {
+    public void remove(ObjectHandle handle, Attributes attributes) {
         keys(attributes)
                 .forEach(key -> handles.computeIfPresent(key, (_, others) -> {
                     others.remove(handle);
@@ -55,7 +62,7 @@ final class ObjectIndex {
     }
 
     /** The objects that match the most selective indexed value in {@code wanted}, which must have at least one. */
-    NavigableSet<ObjectHandle> candidates(Attributes wanted) {
+    public NavigableSet<ObjectHandle> candidates(Attributes wanted) {
         return keys(wanted).stream()
                 .map(key -> handles.getOrDefault(key, Collections.emptyNavigableSet()))
                 .min(Comparator.comparingInt(NavigableSet::size))

@@ -52,7 +52,8 @@ final class SearchLeases {
 
     /** The reply to a search that found {@code objects} in the current state. Only a complete result is cached. */
     TokenReply grant(TokenMessage.LeaseSearch it, List<ObjectHandle> objects, boolean isConfirmed) {
-        boolean isCached = it.wantsToCache() && objects.size() < it.limit() && objects.size() <= SearchCache.MAX_OBJECTS;
+        boolean isCached =
+                it.wantsToCache() && objects.size() < it.limit() && objects.size() <= SearchCache.MAX_OBJECTS;
         List<Long> topics = isCached ? SearchTopics.ofSearch(it.application(), it.wanted()) : List.of();
         return new TokenReply.LeasedSearch(objects, ledger.grant(it.node(), isConfirmed, topics, System.nanoTime()));
     }

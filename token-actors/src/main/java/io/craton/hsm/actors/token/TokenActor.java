@@ -92,10 +92,9 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final List<SessionHandle> ended = new ArrayList<>();
 
     /** The actor of {@code slot}'s token in {@code group}. */
-    public static Behavior<TokenMessage> create(
-            TokenEnvironment environment, SlotId slot, int group, Tenure tenure) {
-        return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new TokenActor(environment, slot, group, tenure, context, timers)));
+    public static Behavior<TokenMessage> create(TokenEnvironment environment, SlotId slot, int group, Tenure tenure) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new TokenActor(environment, slot, group, tenure, context, timers)));
     }
 
     /** The persistence id of the token in {@code slot}. */

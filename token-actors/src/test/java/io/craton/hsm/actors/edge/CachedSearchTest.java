@@ -22,6 +22,7 @@ import io.craton.hsm.core.object.Template;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -147,9 +148,47 @@ class CachedSearchTest {
         cluster.atLevel(4, () -> {
             assertThat(find(label)).isEmpty();
             cluster.cut("n2");
-            assertThat(reader.at().ask(reader.call(Duration.ZERO), search(label)).isDone())
+            assertThat(reader.at()
+                            .ask(reader.call(Duration.ZERO), search(label))
+                            .isDone())
                     .isFalse();
         });
+    }
+
+    @Test
+    void addsTheObjectsOfAllSessionsWithoutTheLeader() {
+        SessionHandle other = reader.open(slot);
+        cache(label);
+        List<ObjectHandle> fillers = IntStream.range(0, SessionIndex.MIN_OBJECTS)
+                .mapToObj(i -> reader.create(other, data(label + i, false, false)))
+                .toList();
+        cache(label);
+        ObjectHandle object = reader.create(other, data(label, false, false));
+        cache(label, object);
+
+        Attributes change =
+                Attributes.builder().put(AttributeType.LABEL, text(label)).build();
+        done(reader.at()
+                .ask(reader.call(), new HsmRequest.SetAttributes(reading, fillers.getFirst(), Template.of(change))));
+        assertThat(find(label)).containsExactly(fillers.getFirst(), object);
+        assertThat(find(label + 0)).isEmpty();
+
+        done(reader.at().ask(reader.call(), new HsmRequest.DestroyObject(reading, object)));
+        assertThat(find(label)).containsExactly(fillers.getFirst());
+        reader.close(other);
+        assertThat(find(label)).isEmpty();
+    }
+
+    @Test
+    void findsSessionObjectsThatWereCreatedOnAnotherNode() {
+        SessionHandle other = reader.open(slot);
+        cache(label);
+
+        reader.moveTo("n3");
+        ObjectHandle object = reader.create(other, data(label, false, false));
+        reader.moveTo("n2");
+
+        cache(label, object);
     }
 
     @Test

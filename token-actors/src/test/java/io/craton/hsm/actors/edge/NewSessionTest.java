@@ -83,6 +83,9 @@ class NewSessionTest {
                     Optional.empty(),
                     new EdgeSession.Host() {
                         @Override
+                        public void ownsObjects(EdgeSession owner) {}
+
+                        @Override
                         public void restart(EdgeSession stopped) {}
 
                         @Override
