@@ -3,6 +3,7 @@
  *
  *   p11_chaos MODULE TOKEN PIN_FILE work CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE sign CLIENT CLIENTS SEED SECONDS
+ *   p11_chaos MODULE TOKEN PIN_FILE session CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE login CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE guess CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE look CLIENT CLIENTS ROUNDS -
@@ -11,7 +12,9 @@
  * CLIENT-ROUND, and destroys its key from six rounds earlier. All clients search, read, change, use and destroy each
  * other's recent keys. "sign" only uses them. "look" searches once for every key of all rounds. "login" logs in to and
  * out of its own token, tries wrong PINs in between, and queries the state each time. "guess" tries wrong PINs until
- * the PIN is locked or the time is up, and then tries the correct PIN once. Output:
+ * the PIN is locked or the time is up, and then tries the correct PIN once. "session" has no rounds: its threads
+ * create, read, change, use and destroy session keys, labelled sCLIENT-NUMBER, until the time is up or it gets SIGTERM.
+ * Output:
  *
  *   START END OPERATION LABEL VALUE RESULT
  *
@@ -22,6 +25,9 @@
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -39,17 +45,20 @@
 /* "sign" starts using a key half this many rounds before it is destroyed, and continues for this many rounds after. */
 #define ROUNDS_AROUND_END 4
 #define LABEL_SIZE 64
+#define SESSION_THREADS 2
+/* "session" remembers this many keys. It has destroyed the older half. */
+#define RECENT_KEYS 32
 
 static CK_FUNCTION_LIST *p11;
-static CK_SESSION_HANDLE session;
-static CK_SLOT_ID slot;
+static _Thread_local CK_SESSION_HANDLE session;
+static _Thread_local CK_SLOT_ID slot;
 static CK_BYTE pin[256];
 static CK_ULONG pin_length;
 static CK_BBOOL yes = CK_TRUE;
 static char self[LABEL_SIZE];
 static int logged_in;
-static uint64_t random_state;
-static uint64_t written;
+static _Atomic uint64_t random_state;
+static _Atomic uint64_t written;
 
 static long long now_nanos(void) {
     struct timespec now;
@@ -230,19 +239,23 @@ static void guess(const char *token, double seconds) {
     log_in(pin, pin_length);
 }
 
-static void create(const char *label, uint64_t value) {
+/* Returns the handle, or 0. */
+static CK_OBJECT_HANDLE create(const char *label, uint64_t value, CK_BBOOL on_token) {
     CK_OBJECT_CLASS class = CKO_SECRET_KEY;
     CK_KEY_TYPE type = CKK_GENERIC_SECRET;
     CK_BYTE secret[32] = {7};
     CK_ATTRIBUTE template[] = {
-        {CKA_CLASS, &class, sizeof class}, {CKA_KEY_TYPE, &type, sizeof type},        {CKA_TOKEN, &yes, 1}, {CKA_PRIVATE, &yes, 1},
+        {CKA_CLASS, &class, sizeof class}, {CKA_KEY_TYPE, &type, sizeof type},        {CKA_TOKEN, &on_token, 1}, {CKA_PRIVATE, &yes, 1},
         {CKA_SIGN, &yes, 1},               {CKA_LABEL, (void *)label, strlen(label)}, {CKA_ID, &value, sizeof value}, {CKA_VALUE, secret, sizeof secret}};
     CK_OBJECT_HANDLE object;
     long long start = now_nanos();
     CK_RV rv = p11->C_CreateObject(session, template, sizeof template / sizeof *template, &object);
     say(start, "create", label, value, rv);
-    /* The handle of a token object is twice its number. */
-    say(start, "number", "made", rv == CKR_OK ? object >> 1 : 0, rv);
+    if (on_token) {
+        /* The handle of a token object is twice its number. */
+        say(start, "number", "made", rv == CKR_OK ? object >> 1 : 0, rv);
+    }
+    return rv == CKR_OK ? object : 0;
 }
 
 /*
@@ -319,7 +332,7 @@ static void begin_round(uint64_t client, long long round) {
     }
     memset(row, 0, sizeof known[0]);
     name(label, client, round);
-    create(label, client << 32 | ++written);
+    (void)create(label, client << 32 | ++written, CK_TRUE);
 }
 
 static void work(const char *token, uint64_t client, uint64_t clients, double seconds) {
@@ -387,6 +400,107 @@ static void sign_only(const char *token, uint64_t clients, double seconds) {
     }
 }
 
+/* What the threads of "session" share. */
+static struct {
+    const char *token;
+    uint64_t client;
+    long long end;
+    atomic_bool stopped;
+    atomic_llong next;
+    pthread_mutex_t lock; /* guards recent */
+    struct {
+        long long number;
+        CK_OBJECT_HANDLE handle;
+    } recent[RECENT_KEYS];
+} shared = {.lock = PTHREAD_MUTEX_INITIALIZER};
+
+static void name_session_key(char *label, long long number) {
+    snprintf(label, LABEL_SIZE, "s%llu-%lld", (unsigned long long)shared.client, number);
+}
+
+/* Sets the label and returns the handle, or 0 if the key's creation was not answered yet or is too long ago. */
+static CK_OBJECT_HANDLE session_key(char *label, long long number) {
+    name_session_key(label, number);
+    pthread_mutex_lock(&shared.lock);
+    int is_known = number >= 0 && shared.recent[number % RECENT_KEYS].number == number;
+    CK_OBJECT_HANDLE handle = is_known ? shared.recent[number % RECENT_KEYS].handle : 0;
+    pthread_mutex_unlock(&shared.lock);
+    return handle;
+}
+
+/* The key may be one that the other thread is creating or destroying. A search can find it before its creator knows it. */
+static void use_session_key(long long number) {
+    char label[LABEL_SIZE];
+    CK_OBJECT_HANDLE key = session_key(label, number);
+    uint64_t act = draw() % 100;
+    if (!key || act < 5) {
+        (void)find(label);
+    } else if (act < 40) {
+        get(label, key);
+    } else if (act < 50) {
+        set(label, key, shared.client << 32 | ++written);
+    } else {
+        sign(label, key);
+    }
+}
+
+/* Every key is read before it is destroyed, and once more some time after, so that no loss or return goes unseen. */
+static void change_session_keys(void) {
+    char label[LABEL_SIZE];
+    long long number = shared.next++;
+    CK_OBJECT_HANDLE key = session_key(label, number - RECENT_KEYS);
+    if (key) {
+        get(label, key);
+    }
+    key = session_key(label, number - RECENT_KEYS / 2);
+    if (key) {
+        get(label, key);
+        destroy(label, key);
+    }
+    name_session_key(label, number);
+    key = create(label, shared.client << 32 | ++written, CK_FALSE);
+    pthread_mutex_lock(&shared.lock);
+    shared.recent[number % RECENT_KEYS].number = number;
+    shared.recent[number % RECENT_KEYS].handle = key;
+    pthread_mutex_unlock(&shared.lock);
+    use_session_key(shared.next - 1 - (long long)(draw() % (draw() % 2 ? SESSION_THREADS : RECENT_KEYS)));
+}
+
+static int goes_on(void) { return !shared.stopped && now_nanos() < shared.end; }
+
+static void *session_thread(void *unused) {
+    while (goes_on()) {
+        rest();
+        if (open_session(shared.token)) {
+            change_session_keys();
+        }
+    }
+    return unused;
+}
+
+static void stop(int signal_number) { shared.stopped = signal_number != 0; }
+
+/* Each thread has its own session, and uses the keys of all threads. */
+static void work_in_sessions(const char *token, uint64_t client, double seconds) {
+    pthread_t threads[SESSION_THREADS];
+    shared.token = token;
+    shared.client = client;
+    shared.end = now_nanos() + (long long)(seconds * 1e9);
+    signal(SIGTERM, stop);
+    while (goes_on() && !ensure_session(token)) {
+        rest();
+    }
+    for (int i = 0; i < SESSION_THREADS; i++) {
+        if (pthread_create(&threads[i], NULL, session_thread, NULL) != 0) {
+            exit(1);
+        }
+    }
+    for (int i = 0; i < SESSION_THREADS; i++) {
+        pthread_join(threads[i], NULL);
+    }
+    (void)ensure_session(token); /* reports a lost login */
+}
+
 static void rest_until(long long deadline) {
     if (now_nanos() > deadline) {
         fprintf(stderr, "%s: no answer within a minute\n", self);
@@ -417,7 +531,7 @@ static void look(const char *token, uint64_t clients, long long rounds) {
 
 int main(int argc, char **argv) {
     if (argc != 9) {
-        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|login|guess CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
+        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|login|guess CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
         return 2;
     }
     void *module = dlopen(argv[1], RTLD_NOW | RTLD_LOCAL);
@@ -441,6 +555,8 @@ int main(int argc, char **argv) {
         work(token, client, clients, atof(argv[8]));
     } else if (strcmp(task, "sign") == 0) {
         sign_only(token, clients, atof(argv[8]));
+    } else if (strcmp(task, "session") == 0) {
+        work_in_sessions(token, client, atof(argv[8]));
     } else if (strcmp(task, "login") == 0) {
         log_in_and_out(token, atof(argv[8]));
     } else if (strcmp(task, "guess") == 0) {

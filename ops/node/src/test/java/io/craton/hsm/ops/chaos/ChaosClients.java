@@ -13,6 +13,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,6 +36,8 @@ final class ChaosClients implements AutoCloseable {
     private static final int MOST_TRIES = 10;
     private static final Duration LOOKING = Duration.ofMinutes(5);
 
+    private static final Pattern PRESENTED = Pattern.compile("receipts presented: (\\d+), restored: (\\d+)\n");
+
     private final Path directory;
     private final ChaosCluster cluster;
     private final List<Process> working = new ArrayList<>();
@@ -49,6 +53,7 @@ final class ChaosClients implements AutoCloseable {
         NativeProgram.compile("p11_chaos", directory);
         Files.writeString(directory.resolve("so.pin"), "chaos-officer");
         Files.writeString(pinFile(), "chaos-user");
+        Files.createFile(log());
         for (Token token : Token.values()) {
             initialise(token, MOST_TRIES);
         }
@@ -83,15 +88,40 @@ final class ChaosClients implements AutoCloseable {
         return directory.resolve("user.pin");
     }
 
+    /** The log of the client library, which all clients share. */
+    Path log() {
+        return directory.resolve("library.log");
+    }
+
+    /**
+     * Counts of receipts. They come from the log of the library, because the metrics of a node end with its process.
+     *
+     * @param restored the presented receipts whose change the cluster did not have
+     */
+    record Receipts(long presented, long restored) {}
+
+    Receipts receipts() {
+        try {
+            List<MatchResult> lines =
+                    PRESENTED.matcher(Files.readString(log())).results().toList();
+            return new Receipts(sum(lines, 1), sum(lines, 2));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static long sum(List<MatchResult> lines, int group) {
+        return lines.stream()
+                .mapToLong(line -> Long.parseLong(line.group(group)))
+                .sum();
+    }
+
     /** Writes a client configuration that lists these nodes, in this order. */
     private Path configuration(Collection<Integer> inOrder) {
         try {
             Path file = Files.createTempFile(directory, "client", ".conf");
-            Files.write(
-                    file,
-                    inOrder.stream()
-                            .map(node -> "socket = " + cluster.socket(node))
-                            .toList());
+            Stream<String> sockets = inOrder.stream().map(node -> "socket = " + cluster.socket(node));
+            Files.write(file, Stream.concat(sockets, Stream.of("log = " + log())).toList());
             return file;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -166,6 +196,11 @@ final class ChaosClients implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Asks the clients to end early. Only the task {@code session} ends gracefully. */
+    void stop() {
+        working.forEach(Process::destroy);
     }
 
     /** Waits up to {@code longest} for each client to exit successfully. */

@@ -364,7 +364,7 @@ final class ChaosCluster implements AutoCloseable {
                         where.resolve("n" + node + ".log"),
                         StandardCopyOption.REPLACE_EXISTING);
             }
-            try (var files = Files.newDirectoryStream(directory, "*.history")) {
+            try (var files = Files.newDirectoryStream(directory, "*.{history,log}")) {
                 for (Path file : files) {
                     Files.copy(file, where.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
                 }

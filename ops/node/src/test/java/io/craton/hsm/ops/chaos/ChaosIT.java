@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,11 @@ class ChaosIT {
             Duration.ofSeconds(Integer.getInteger("craton.chaos.seconds", Boolean.getBoolean("craton.long") ? 60 : 20));
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration GUESSING = Duration.ofSeconds(90);
+    private static final Duration UNTIL_STOPPED = Duration.ofHours(1);
+    /** How long to wait for an application to leave a failed node before the next node is tried. */
+    private static final Duration MOVING = Duration.ofSeconds(15);
+    /** About 400 lines of a history. */
+    private static final int PROGRESS_BYTES = 24_000;
     /** The number of violations that are printed. The logs contain all of them. */
     private static final int SHOWN = 5;
 
@@ -59,6 +65,10 @@ class ChaosIT {
             print(findings);
             assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
             assertThat(findings.observations().size() - findings.unanswered()).isGreaterThan(TIME.toSeconds() * 10);
+            if (cluster.clients().receipts().restored() == 0) {
+                receiptsRestoreChanges(cluster, node -> cluster.network().isolate(node));
+            }
+            System.out.println(cluster.clients().receipts());
             replicasHoldTheSame(cluster);
             everyKeyMadeIsOnRecord(cluster, findings.observations());
             wrongPinsAreCountedTogether(cluster);
@@ -66,6 +76,54 @@ class ChaosIT {
             cluster.keepLogs(ChaosCluster.LOGS);
             cluster.close();
         }
+    }
+
+    @Test
+    @Tag("long")
+    void sessionObjectsSurviveANodeThatDiesBetweenReplyAndCommit() {
+        assumeTrue(System.getProperty("craton.chaos.seconds") == null, "bin/chaos only causes the faults it is given");
+        assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
+        ChaosCluster cluster = ChaosCluster.start(NODES);
+        try {
+            receiptsRestoreChanges(cluster, node -> Fault.killBeforeCommit(cluster, node));
+            System.out.println(cluster.clients().receipts());
+        } finally {
+            cluster.keepLogs(ChaosCluster.LOGS.resolve("before-commit"));
+            cluster.close();
+        }
+    }
+
+    /**
+     * Makes one node after another fail under an application that changes session objects, until a receipt has restored
+     * a change. Usually the first node is enough.
+     */
+    private static void receiptsRestoreChanges(ChaosCluster cluster, IntConsumer fail) {
+        ChaosClients clients = cluster.clients();
+        List<Integer> nodes = cluster.all();
+        int client = nodes.getLast();
+        Path history = clients.start(
+                "session", Token.SHARED, client, nodes.getFirst(), new ChaosClients.Work(client + 1, SEED, UNTIL_STOPPED));
+        for (int round = 0; round < 2 * nodes.size() && clients.receipts().restored() == 0; round++) {
+            awaitProgress(history);
+            fail.accept(nodes.get(round % nodes.size()));
+            long end = System.nanoTime() + MOVING.toNanos();
+            while (clients.receipts().restored() == 0 && System.nanoTime() < end) {
+                ChaosCluster.sleep(Duration.ofMillis(100));
+            }
+            cluster.network().heal();
+            cluster.awaitServing();
+        }
+        awaitProgress(history);
+        clients.stop();
+        clients.finish(GUESSING);
+        assertThat(ChaosRun.violations(ChaosRun.read(history))).isEmpty();
+        assertThat(clients.receipts().restored()).isPositive();
+    }
+
+    /** Waits until the application has read all keys that it remembers now. */
+    private static void awaitProgress(Path history) {
+        long before = history.toFile().length();
+        await().atMost(GUESSING).until(() -> history.toFile().length() > before + PROGRESS_BYTES);
     }
 
     /** A fault run is only meaningful if it detects known bugs. */

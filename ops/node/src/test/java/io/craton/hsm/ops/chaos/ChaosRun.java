@@ -79,6 +79,8 @@ final class ChaosRun {
         List<Path> ofOthers = new ArrayList<>();
         cluster.all()
                 .forEach(node -> ofOthers.add(cluster.clients().start("sign", Token.SHARED, node - 1, node, work)));
+        cluster.all()
+                .forEach(node -> ofOthers.add(cluster.clients().start("session", Token.SHARED, node - 1, node, work)));
         ofOthers.add(cluster.clients().start("login", Token.LOGINS, 0, 1, work));
         List<Observation> all = new ArrayList<>();
         List<InjectedFault> injected = new ArrayList<>();
@@ -142,7 +144,8 @@ final class ChaosRun {
         }
     }
 
-    private static List<String> violations(List<Observation> all) {
+    /** The labels whose observations are not linearizable. */
+    static List<String> violations(List<Observation> all) {
         Map<String, List<Observation>> byLabel =
                 all.stream().collect(Collectors.groupingBy(Observation::label, TreeMap::new, Collectors.toList()));
         return byLabel.entrySet().stream()

@@ -8,6 +8,7 @@ import java.util.Random;
 enum Fault {
     KILL_LEADER("kill -9 of the leader"),
     KILL_FOLLOWER("kill -9 of another node"),
+    KILL_BEFORE_COMMIT("a node cut off, and killed before it can commit what it has acknowledged"),
     SECOND_KILL("leader killed, and the next five seconds after it is back"),
     RESTART_ALL("kill -9 of all nodes"),
     PAUSE_LEADER("leader stopped (SIGSTOP) and woken"),
@@ -42,6 +43,12 @@ enum Fault {
         switch (this) {
             case KILL_LEADER -> killAndStart(cluster, leader, time);
             case KILL_FOLLOWER -> killAndStart(cluster, other, time);
+            case KILL_BEFORE_COMMIT -> {
+                int node = random.nextBoolean() ? leader : other;
+                killBeforeCommit(cluster, node);
+                ChaosCluster.sleep(time);
+                cluster.startNode(node);
+            }
             case SECOND_KILL -> {
                 killAndStart(cluster, leader, time);
                 ChaosCluster.await(
@@ -113,6 +120,14 @@ enum Fault {
                 cluster.network().heal();
             }
         }
+    }
+
+    /** While its lease lasts, the node still acknowledges changes of session objects. Only their receipts remain. */
+    static void killBeforeCommit(ChaosCluster cluster, int node) {
+        cluster.network().isolate(node);
+        ChaosCluster.sleep(Duration.ofMillis(100));
+        cluster.kill(node);
+        cluster.network().heal();
     }
 
     private static void killAndStart(ChaosCluster cluster, int node, Duration after) {
