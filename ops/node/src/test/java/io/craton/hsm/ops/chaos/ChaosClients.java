@@ -121,7 +121,8 @@ final class ChaosClients implements AutoCloseable {
         try {
             Path file = Files.createTempFile(directory, "client", ".conf");
             Stream<String> sockets = inOrder.stream().map(node -> "socket = " + cluster.socket(node));
-            Files.write(file, Stream.concat(sockets, Stream.of("log = " + log())).toList());
+            Files.write(
+                    file, Stream.concat(sockets, Stream.of("log = " + log())).toList());
             return file;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

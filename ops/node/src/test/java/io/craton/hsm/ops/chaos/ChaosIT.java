@@ -102,7 +102,11 @@ class ChaosIT {
         List<Integer> nodes = cluster.all();
         int client = nodes.getLast();
         Path history = clients.start(
-                "session", Token.SHARED, client, nodes.getFirst(), new ChaosClients.Work(client + 1, SEED, UNTIL_STOPPED));
+                "session",
+                Token.SHARED,
+                client,
+                nodes.getFirst(),
+                new ChaosClients.Work(client + 1, SEED, UNTIL_STOPPED));
         for (int round = 0; round < 2 * nodes.size() && clients.receipts().restored() == 0; round++) {
             awaitProgress(history);
             fail.accept(nodes.get(round % nodes.size()));

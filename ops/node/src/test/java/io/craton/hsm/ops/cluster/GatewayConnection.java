@@ -17,7 +17,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * A raw gateway connection that can send frames the client library never sends. It never retries, so every disturbance
@@ -98,8 +100,12 @@ public final class GatewayConnection implements AutoCloseable {
 
     /** Encodes a request in the wire format. */
     static byte[] frame(Request request, long sequence) {
+        return frame(request, 0, sequence);
+    }
+
+    private static byte[] frame(Request request, int flags, long sequence) {
         WireWriter out = new WireWriter();
-        Frames.write(out, new RequestHeader(request.type(), 0, sequence, sequence, DEADLINE_MILLIS), request);
+        Frames.write(out, new RequestHeader(request.type(), flags, sequence, sequence, DEADLINE_MILLIS), request);
         return out.copy();
     }
 
@@ -113,11 +119,26 @@ public final class GatewayConnection implements AutoCloseable {
         return type.cast(accepted(request));
     }
 
+    /** Like {@link #ask}, but accepts a receipt and adds it to {@code receipts}. */
+    <T extends Reply> T askWithReceipt(Request request, Class<T> type, List<Wire.Receipt> receipts) throws IOException {
+        send(frame(request, RequestHeader.RECEIPT, sequence.incrementAndGet()));
+        return type.cast(accepted(request, update -> receipts.addAll(update.issued())));
+    }
+
     private Reply accepted(Request request) throws IOException {
+        return accepted(request, _ -> {
+            throw new AssertionError("a receipt for a client that has asked for none");
+        });
+    }
+
+    private Reply accepted(Request request, Consumer<Wire.ReceiptUpdate> updates) throws IOException {
         WireReader in = receive();
         ReplyHeader header = ReplyHeader.read(in);
         if (header.code() != Ckr.OK) {
             throw new RefusedException(request, header.code());
+        }
+        if ((header.flags() & ReplyHeader.RECEIPT) != 0) {
+            updates.accept(Wire.ReceiptUpdate.decode(in));
         }
         return Reply.decode(header.type(), in);
     }
