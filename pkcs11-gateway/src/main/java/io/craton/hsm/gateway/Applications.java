@@ -2,7 +2,6 @@ package io.craton.hsm.gateway;
 
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.id.ApplicationId;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -53,8 +53,8 @@ final class Applications {
     private final long graceNanos;
     private final Map<ApplicationId, Presence> present = new HashMap<>();
 
-    /** Starts at random, so that the numbers differ from those before a restart. */
-    private long presences = new SecureRandom().nextLong(Long.MAX_VALUE / 2);
+    /** Starts at random, so that the numbers differ from those before a restart. They are not secret. */
+    private long presences = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
 
     Applications(Duration grace) {
         this.graceNanos = grace.toNanos();
