@@ -66,7 +66,7 @@ public record ObjectHandle(long value) implements Comparable<ObjectHandle> {
         if (value == 0) {
             return false;
         }
-        long counter = value >>> 1 & (1L << objectBits()) - 1;
+        long counter = (value >>> 1) & ((1L << objectBits()) - 1);
         return !isSessionObject() || sessionCounter() >= 1 && counter > (value < 0 ? MAX_SESSION_OBJECTS : 0);
     }
 

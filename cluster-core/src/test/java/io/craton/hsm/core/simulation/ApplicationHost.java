@@ -306,6 +306,9 @@ final class ApplicationHost {
      * 5.6.9).
      */
     void loggedOut(ApplicationId application) {
+        if (world.deviates(Deviation.RECEIPTS_OUTLIVE_LOGOUT)) {
+            return;
+        }
         copiesOf(application, World.TOKEN)
                 .forEach(copy ->
                         copy.execute(new SessionCommand.DestroyPrivateObjects(), SessionBuffer.Caller.NODE, _ -> {}));

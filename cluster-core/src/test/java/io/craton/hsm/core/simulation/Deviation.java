@@ -72,41 +72,41 @@ enum Deviation {
     /** A node ignores how often the application has moved. */
     MOVES_IGNORED(Workload.MOVES, 1),
     /** The client does not count a late answer from a node it has left as a move. */
-    LATE_ANSWER_IS_NO_MOVE(Workload.MOVES, 9),
+    LATE_ANSWER_IS_NO_MOVE(Workload.MOVES, 8),
     /** The second answer to one request to open a session resets the session. */
     OPENED_AGAIN_AFRESH(Workload.MOVES, 21),
     /** A node forgets a session whose copy has stopped, although the application may still have it. */
-    STOPPED_TAKEN_FOR_ENDED(Workload.MOVES, 2),
+    STOPPED_TAKEN_FOR_ENDED(Workload.MOVES, 12),
     /** A session that is closed during its lookup is still taken over. */
-    ENDED_SESSION_BROUGHT_BACK(Workload.MOVES, 1149),
+    ENDED_SESSION_BROUGHT_BACK(Workload.MOVES, 2054),
     /** A node assumes that every application started there. */
-    SESSIONS_ELSEWHERE_UNKNOWN(Workload.MOVES, 121),
+    SESSIONS_ELSEWHERE_UNKNOWN(Workload.MOVES, 685),
     /** Tokens that an application has not used since it moved learn only that it has left its former node. */
-    OTHER_TOKENS_NOT_TOLD(Workload.MOVES, 9),
+    OTHER_TOKENS_NOT_TOLD(Workload.MOVES, 3),
     /** A token acknowledges an application's new node before that is committed. */
-    ATTACHED_BEFORE_COMMITTED(Workload.MOVES, 474),
+    ATTACHED_BEFORE_COMMITTED(Workload.MOVES, 635),
     /** Residencies are named after the node only, so successive ones share a name. */
-    RESIDENCIES_SHARE_A_NAME(Workload.MOVES, 463),
+    RESIDENCIES_SHARE_A_NAME(Workload.MOVES, 475),
     /** A node notifies a token only once that an application has left, even if requests are in flight. */
     LEAVE_TAKEN_ONCE(Workload.MOVES, 1),
     /** The client keeps a receipt from a node that it has left, and does not repeat the request. */
-    LATE_RECEIPT_ACCEPTED(Workload.RECEIPTS, 1),
+    LATE_RECEIPT_ACCEPTED(Workload.RECEIPTS, 5),
     /** The client does not present its receipts to a node that was restarted. */
     RESTART_UNNOTICED(Workload.RECEIPTS, 1),
     /** A request from before a move takes the session back, or changes it before the receipts are presented. */
-    OUTDATED_REQUEST_SERVED(Workload.RECEIPTS, 1),
+    OUTDATED_REQUEST_SERVED(Workload.RECEIPTS, 2),
     /** A search shows a change whose receipt may never reach the client. */
-    DOUBT_IGNORED(Workload.RECEIPTS, 1),
+    DOUBT_IGNORED(Workload.RECEIPTS, 26),
     /** A copy with open receipts stops when a write fails. */
     FAILED_WRITE_GIVEN_UP(Workload.RECEIPTS, 1),
     /** The client is told to drop receipts whose changes are not committed. */
     COMMIT_REPORTED_TOO_SOON(Workload.RECEIPTS, 1),
     /** A new copy continues with the object numbers that the journal has. */
-    NUMBERS_NOT_SKIPPED(Workload.RECEIPTS, 1),
-    /** A logout skips sessions that have no private objects, although receipts may have some. */
-    RECEIPTS_OUTLIVE_LOGOUT(Workload.RECEIPTS, 1),
+    NUMBERS_NOT_SKIPPED(Workload.RECEIPTS, 3),
+    /** A logout looks only at the objects of the latest copy, although receipts may have others. */
+    RECEIPTS_OUTLIVE_LOGOUT(Workload.RECEIPTS, 9),
     /** The journal accepts writes from any copy of a session. */
-    SESSIONS_UNFENCED(Workload.MOVES, 2);
+    SESSIONS_UNFENCED(Workload.MOVES, 1);
 
     private final Workload workload;
     private final long likelySeed;

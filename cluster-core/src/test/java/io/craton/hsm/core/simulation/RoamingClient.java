@@ -129,11 +129,14 @@ final class RoamingClient {
             present();
         }
         if (pending.size() < THREADS && !world.isCalm()) {
-            RoamingCall.Operation operation = next();
-            pending.put(++sequence, new Pending(operation, on(operation.slot()).asks(operation), 0, Set.of()));
-            send(sequence);
+            ask(next());
         }
         world.after(world.between(5 * World.MILLI, 250 * World.MILLI), this::askRegularly);
+    }
+
+    private void ask(RoamingCall.Operation operation) {
+        pending.put(++sequence, new Pending(operation, on(operation.slot()).asks(operation), 0, Set.of()));
+        send(sequence);
     }
 
     private RoamingCall.Operation next() {
@@ -272,6 +275,23 @@ final class RoamingClient {
             world.invariants().tally().searches++;
         }
         on(call.slot()).hears(asked.operation(), asked.issuedAt(), answer.reply());
+        if (isMalicious() && !world.isCalm()) {
+            smugglePastLogout(answer);
+        }
+    }
+
+    /** Logs out on another node while it holds the receipt of a private object, and presents it afterwards. */
+    private void smugglePastLogout(Message.CallAnswer answer) {
+        RoamingCall.Operation operation = answer.call().operation();
+        if (operation instanceof RoamingCall.LogOut) {
+            present();
+        } else if (operation instanceof RoamingCall.Create(SessionHandle session, boolean isPrivate)
+                && isPrivate
+                && answer.receipt().isPresent()
+                && on(session.slot()).isLoggedIn()) {
+            leave(at);
+            ask(new RoamingCall.LogOut(session));
+        }
     }
 
     private static boolean usesSession(RoamingCall.Operation operation, Reply reply) {
