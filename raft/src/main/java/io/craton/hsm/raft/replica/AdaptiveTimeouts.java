@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Measures how late heartbeats and timers are on this node, and lengthens the election timeouts of its replicas while
- * it is overloaded. Thread-safe.
+ * it is overloaded. Its timer also paces the shared heartbeats, which saves the wake-ups of another. Thread-safe.
  */
 final class AdaptiveTimeouts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AdaptiveTimeouts.class);
@@ -23,7 +23,9 @@ final class AdaptiveTimeouts implements AutoCloseable {
     private final DelayEstimator delays = new DelayEstimator(System.nanoTime());
     private final LeaderHeartbeats leaders;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("raft-delays").factory());
+            1, Thread.ofPlatform().daemon().name("raft-heartbeats").factory());
+    private volatile Runnable heartbeat = () -> {};
+    private long ticks; // only on the timer's thread
 
     AdaptiveTimeouts(ElectionTimeouts base, Followers followers) {
         this.base = base;
@@ -35,17 +37,26 @@ final class AdaptiveTimeouts implements AutoCloseable {
     /** Call before any replica is created. */
     void start() {
         delays.begin(System.nanoTime());
-        long tick = DelayEstimator.TICK.toNanos();
-        var _ = timer.scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.NANOSECONDS);
+        long tick = Math.min(DelayEstimator.TICK.toNanos(), heartbeatNanos / 2);
+        long ticksPerHeartbeat = heartbeatNanos / tick;
+        var _ = timer.scheduleWithFixedDelay(() -> tick(ticksPerHeartbeat), tick, tick, TimeUnit.NANOSECONDS);
+    }
+
+    /** Runs {@code task} in every heartbeat interval. It must not block, because that would count as a delay. */
+    void everyHeartbeat(Runnable task) {
+        heartbeat = task;
     }
 
     /** Must not throw: an exception would cancel the timer and stop all delay measurements. */
-    private void tick() {
+    private void tick(long ticksPerHeartbeat) {
         delays.tick(System.nanoTime());
         try {
             followers.recordDelays(delays, heartbeatNanos, System.nanoTime());
+            if (++ticks % ticksPerHeartbeat == 0) {
+                heartbeat.run();
+            }
         } catch (RuntimeException e) {
-            LOG.warn("cannot measure the response times of followers: {}", e.toString());
+            LOG.warn("the periodic work for heartbeats failed: {}", e.toString());
         }
     }
 

@@ -11,8 +11,11 @@ final class DelayEstimator {
     /** The longest relevant delay decays to almost zero in about a minute. */
     static final Duration HALF_LIFE = Duration.ofSeconds(10);
 
-    /** The interval between calls of {@link #tick} when the process is not starved. */
-    static final Duration TICK = Duration.ofMillis(50);
+    /**
+     * The interval between calls of {@link #tick} when the process is not starved. A pause may seem shorter by this
+     * much. With a longer interval, some pauses would start an election instead of lengthening the timeouts.
+     */
+    static final Duration TICK = Duration.ofMillis(75);
 
     private record Longest(long nanos, long atNanos) {
         long at(long nowNanos) {

@@ -15,8 +15,8 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport between nodes. It extends the gRPC transport of Ratis to record the progress of followers, and to stop
- * recovering replicas from requesting votes. Ratis instantiates it by class name.
+ * The transport between nodes. It extends the gRPC transport of Ratis to record the progress of followers, to leave
+ * out the heartbeats of idle groups, and to stop recovering replicas from requesting votes. Ratis instantiates it by class name.
  */
 final class NodeTransport implements RpcType {
     private static final String NODE = "craton.node";
@@ -26,6 +26,7 @@ final class NodeTransport implements RpcType {
             Followers followers,
             Recoveries recoveries,
             LeaderHeartbeats leaders,
+            SharedHeartbeats heartbeats,
             ElectionTimeouts timeouts,
             Runnable removed) {}
 
@@ -67,24 +68,56 @@ final class NodeTransport implements RpcType {
                     leader,
                     follower,
                     Objects.requireNonNull(services),
-                    node.timeouts().heartbeatMillis());
+                    node);
         }
     }
 
     /** Returns the unwrapped gRPC services, because Ratis expects its own class. */
-    private static final class Appender extends GrpcLogAppender {
+    private static final class Appender extends GrpcLogAppender implements HeartbeatCover.Replication {
         private final GrpcServicesImpl services;
         private final long heartbeatMillis;
+        private final HeartbeatCover cover;
 
         Appender(
                 RaftServer.Division division,
                 LeaderState leader,
                 FollowerInfo follower,
                 GrpcServicesImpl services,
-                long heartbeatMillis) {
+                Node node) {
             this.services = services; // read by the superclass constructor
-            this.heartbeatMillis = heartbeatMillis;
+            this.heartbeatMillis = node.timeouts().heartbeatMillis();
             super(division, leader, follower);
+            SharedHeartbeat.Term term = new SharedHeartbeat.Term(
+                    division.getMemberId().getGroupId().getUuid(),
+                    division.getInfo().getCurrentTerm());
+            this.cover = node.heartbeats().cover(follower.getId().toString(), term, this);
+        }
+
+        @Override
+        public long getWaitTimeMs() {
+            return cover.sleepMillis(super.getWaitTimeMs());
+        }
+
+        @Override
+        public boolean isUpToDate() {
+            FollowerInfo follower = getFollower();
+            long committed = getRaftLog().getLastCommittedIndex();
+            return isRunning()
+                    && follower.getMatchIndex() == committed
+                    && follower.getCommitIndex() >= committed
+                    && follower.getNextIndex() == committed + 1
+                    && !hasAppendEntries();
+        }
+
+        @Override
+        public void answered() {
+            getFollower().updateLastRpcResponseTime();
+        }
+
+        @Override
+        public void sendHeartbeat() {
+            triggerHeartbeat();
+            notifyLogAppender(); // Ratis does this only if no heartbeat was triggered before
         }
 
         /** Ratis waits for half of this node's election timeout, but the follower's timeout may be shorter. */

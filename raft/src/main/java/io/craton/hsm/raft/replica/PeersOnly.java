@@ -2,8 +2,10 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.tls.NodeNames;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -34,17 +36,19 @@ import org.jspecify.annotations.Nullable;
  * @param recoveries the replicas that must not vote or acknowledge entries
  * @param leaders records the calls that were accepted
  * @param terms answers the leadership checks of other nodes
+ * @param heartbeats receives the shared heartbeats of other nodes
  */
 record PeersOnly(
-        SslContext tls, PeerCertificates peers, Recoveries recoveries, LeaderHeartbeats leaders, TermService terms)
+        SslContext tls, PeerCertificates peers, Recoveries recoveries, LeaderHeartbeats leaders, TermService terms, SharedHeartbeats heartbeats)
         implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
-    private static final List<String> PEER_SERVICES = List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME);
+    private static final List<String> PEER_SERVICES = List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE);
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         // Interceptors run in reverse order.
         return builder.sslContext(tls)
                 .addService(terms.definition())
+                .addService(heartbeats.definition())
                 .callExecutor(this)
                 .intercept(leaders)
                 .intercept(new CommitBound())
@@ -53,10 +57,11 @@ record PeersOnly(
                 .intercept(this);
     }
 
-    /** Term queries run on the network thread. Null selects the thread pool. */
+    /** Term queries and shared heartbeats run on the network thread. Null selects the thread pool. */
     @Override
     public <Q, R> @Nullable Executor getExecutor(ServerCall<Q, R> call, Metadata headers) {
-        return TermService.NAME.equals(call.getMethodDescriptor().getServiceName()) ? Runnable::run : null;
+        String service = call.getMethodDescriptor().getServiceName();
+        return TermService.NAME.equals(service) || SharedHeartbeats.SERVICE.equals(service) ? Runnable::run : null;
     }
 
     @Override
@@ -67,13 +72,18 @@ record PeersOnly(
         }
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         Optional<NodeNames> presented = session == null ? Optional.empty() : PeerCertificates.presented(session);
+        Set<String> senders = new HashSet<>();
         return presented.isEmpty()
                 ? refused(call, "a node certificate is required")
                 : new RefusableCall<>(
-                        next.startCall(call, headers), call, message -> refusal(presented.get(), message));
+                        next.startCall(call, headers), call, message -> refusal(presented.get(), senders, message));
     }
 
-    private Optional<Status> refusal(NodeNames presented, Object message) {
+    /**
+     * @param senders those of the call's earlier shared heartbeats. Each is checked once, because a replica accepts such
+     *     a heartbeat only from its current leader or follower.
+     */
+    private Optional<Status> refusal(NodeNames presented, Set<String> senders, Object message) {
         boolean isGenuine = switch (message) {
             case RequestVoteRequestProto vote -> peers.isGenuine(presented, vote.getServerRequest(), true);
             case AppendEntriesRequestProto append -> peers.isGenuine(presented, append.getServerRequest(), false);
@@ -81,6 +91,8 @@ record PeersOnly(
             case StartLeaderElectionRequestProto start -> peers.isGenuine(presented, start.getServerRequest(), false);
             case ReadIndexRequestProto read -> peers.isGenuine(presented, read.getServerRequest(), false);
             case RaftRpcRequestProto termQuery -> peers.isGenuine(presented, termQuery, false);
+            case SharedHeartbeat heartbeat ->
+                !senders.add(heartbeat.sender()) || peers.isGenuine(presented, heartbeats.origin(heartbeat), false);
             default -> false;
         };
         return isGenuine

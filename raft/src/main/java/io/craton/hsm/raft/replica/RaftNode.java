@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * must not block.
  */
 public final class RaftNode implements AutoCloseable {
-    /** Interval of the leadership check that catches lost notifications. */
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+    /** Interval of the check for the end of a recovery. */
+    private static final Duration RECOVERY_CHECK_INTERVAL = Duration.ofMillis(100);
 
     /** Interval of the check for idle groups: half of the shortest idle limit. */
     private static final Duration IDLE_CHECK_INTERVAL = IdleLimit.UNSETTLED.dividedBy(2);
@@ -95,18 +95,22 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void schedule() {
-        long checkMillis = CHECK_INTERVAL.toMillis();
-        var _ = timer.scheduleWithFixedDelay(
-                () -> {
-                    server.checkRecoveries();
-                    replicas.values().forEach(r -> r.tracker().checkIfChanged());
-                    membersTracker.scheduleCheck();
-                },
-                0,
-                checkMillis,
-                TimeUnit.MILLISECONDS);
+        server.startHeartbeats(this::checkChanges);
+        timer.execute(this::checkRecoveries);
         long idleMillis = IDLE_CHECK_INTERVAL.toMillis();
         var _ = timer.scheduleWithFixedDelay(this::checkGroups, idleMillis, idleMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Catches the changes that Ratis does not report. */
+    private void checkChanges() {
+        replicas.values().forEach(replica -> replica.tracker().checkIfChanged());
+        membersTracker.scheduleCheck();
+    }
+
+    private void checkRecoveries() {
+        if (server.checkRecoveries()) {
+            var _ = timer.schedule(this::checkRecoveries, RECOVERY_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
     private void checkGroups() {

@@ -6,22 +6,19 @@ import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
+import io.craton.hsm.raft.membership.GroupMembers;
 import io.craton.hsm.raft.membership.PeerRecords;
-import io.craton.hsm.raft.storage.DamagedException;
 import io.craton.hsm.raft.storage.DataDirectory;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalStateMachine;
 import io.craton.hsm.raft.storage.VoteFiles;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,6 +59,8 @@ final class RatisServer implements AutoCloseable {
     private final Map<RaftGroupId, JournalStateMachine> machines = new ConcurrentHashMap<>();
     private final SortedMap<GroupId, GroupReplica> replicas = new ConcurrentSkipListMap<>();
     private final LearnerTimers timers;
+    private final ElectionTimers elections;
+    private final SharedHeartbeats heartbeats;
     private final TermClient terms;
     private final RaftServer server;
     private volatile boolean removed;
@@ -72,7 +71,10 @@ final class RatisServer implements AutoCloseable {
         this.recoveries = new Recoveries(settling);
         this.timeouts = new AdaptiveTimeouts(ElectionTimeouts.of(settings), followers);
         this.timers = new LearnerTimers(new ThreadGroup(settings.self()));
-        this.terms = new TermClient(settings);
+        PeerChannels channels = new PeerChannels(settings);
+        this.elections = new ElectionTimers(recoveries, timeouts.leaders());
+        this.heartbeats = new SharedHeartbeats(settings, channels, elections);
+        this.terms = new TermClient(settings, channels);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.self()))
                 .setThreadGroup(timers.threads())
@@ -116,14 +118,14 @@ final class RatisServer implements AutoCloseable {
 
     private static RatisServer startOnce(RaftSettings settings, Duration settling) {
         if (settings.tls() != null) {
-            checkPort(settings.listener());
+            StartFailures.checkPort(settings.listener());
         }
         DataDirectory directory = DataDirectory.prepare(settings);
         RatisServer starting;
         try {
             starting = new RatisServer(settings, directory, settling);
         } catch (IOException | RuntimeException e) {
-            throw refused(settings, e);
+            throw StartFailures.refused(settings, e);
         }
         try {
             starting.timeouts.start();
@@ -138,7 +140,7 @@ final class RatisServer implements AutoCloseable {
             return starting;
         } catch (IOException | RuntimeException e) {
             starting.abandon();
-            throw refused(settings, e);
+            throw StartFailures.refused(settings, e);
         }
     }
 
@@ -178,7 +180,10 @@ final class RatisServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException(group + " was interrupted while starting", e);
         }
-        timeouts.install(server.getDivision(raftGroup));
+        RaftServer.Division division = server.getDivision(raftGroup);
+        timeouts.install(division);
+        elections.add(division);
+        CommitSignal.install(division);
         replicas.put(group, new GroupReplica(group, raftGroup, server, machine, followers, recoveries, terms));
     }
 
@@ -219,12 +224,20 @@ final class RatisServer implements AutoCloseable {
                 : settings.peers().stream().map(PeerRecords::of).toList();
     }
 
-    /** Ends completed recoveries and stops the election timers of learners. Called periodically. */
-    void checkRecoveries() {
-        replicas.values().forEach(replica -> timers.stop(replica.division()));
-        if (!recoveries.none()) {
-            replicas.values().stream().filter(GroupReplica::recovering).forEach(this::checkRecovery);
-        }
+    /** Begins the work of every heartbeat interval. {@code check} is part of it, and must not block. */
+    void startHeartbeats(Runnable check) {
+        GroupMembers members = Objects.requireNonNull(replicas.get(GroupId.META)).members();
+        timeouts.everyHeartbeat(() -> {
+            heartbeats.send(members.current(), System.nanoTime());
+            replicas.values().forEach(replica -> timers.stop(replica.division()));
+            check.run();
+        });
+    }
+
+    /** Ends completed recoveries. Call periodically until it returns false: no recovery begins after the start. */
+    boolean checkRecoveries() {
+        replicas.values().stream().filter(GroupReplica::recovering).forEach(this::checkRecovery);
+        return !recoveries.none();
     }
 
     private void checkRecovery(GroupReplica replica) {
@@ -277,6 +290,7 @@ final class RatisServer implements AutoCloseable {
                                 followers,
                                 recoveries,
                                 timeouts.leaders(),
+                                heartbeats,
                                 ElectionTimeouts.of(settings),
                                 () -> removed = true),
                         new PeerCertificates(group -> PeerCertificates.Known.of(group, replicas.values(), settings)),
@@ -289,44 +303,6 @@ final class RatisServer implements AutoCloseable {
                 .mapToLong(GroupReplica::reportedTerm)
                 .findFirst()
                 .orElse(TermRound.NO_TERM);
-    }
-
-    /** Fails early if the port is in use. Ratis would try five times and then log forty lines. */
-    private static void checkPort(RaftPeer self) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(InetAddress.getByName(self.host()), self.raftPort()));
-        } catch (IOException e) {
-            throw new RaftStartException("cannot listen on the Raft port " + self.address() + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static RaftStartException refused(RaftSettings settings, Exception failure) {
-        Throwable root = failure;
-        while (true) {
-            if (root instanceof RaftStartException known) {
-                return known;
-            }
-            if (root instanceof DamagedException damaged) {
-                return new RaftStartException(damaged.getMessage() + "; " + remedy(settings), failure);
-            }
-            if (root.getCause() == null) {
-                break;
-            }
-            root = root.getCause();
-        }
-        String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
-        return new RaftStartException(
-                "the Raft node " + settings.self() + " cannot start in " + settings.dataDirectory() + ": " + reason,
-                failure);
-    }
-
-    private static String remedy(RaftSettings settings) {
-        Path directory = settings.dataDirectory().toAbsolutePath();
-        return settings.peers().size() == 1
-                ? "there is no other node to rebuild it from: restore " + directory + " from a copy"
-                : "to rebuild it from the other nodes, run mv " + directory + " " + directory
-                        + ".damaged, and start the node again";
     }
 
     /** Cleans up after a failed start. Ratis does not close the groups of a server that never started. */
@@ -346,6 +322,7 @@ final class RatisServer implements AutoCloseable {
     public void close() {
         replicas.values().forEach(GroupReplica::close);
         terms.close();
+        heartbeats.close();
         try {
             server.close();
         } catch (IOException e) {

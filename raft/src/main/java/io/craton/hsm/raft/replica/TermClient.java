@@ -1,21 +1,15 @@
 package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.lease.TermRound;
-import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.LongConsumer;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,19 +23,16 @@ final class TermClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TermClient.class);
 
     private final ByteString self;
-
-    /** Null on a standalone node, which has nobody to ask. */
-    private final @Nullable SslContext tls;
+    private final PeerChannels channels;
 
     /** Guarded by this, like the next field. */
     private final Map<RaftPeer, TermStream> streams = new HashMap<>();
 
     private boolean closed;
 
-    TermClient(RaftSettings settings) {
-        RenewableTls material = settings.tls();
+    TermClient(RaftSettings settings, PeerChannels channels) {
         this.self = ByteString.copyFromUtf8(settings.self());
-        this.tls = material == null ? null : GrpcUtil.buildSslContextForClient(PeerTls.clientConfig(material));
+        this.channels = channels;
     }
 
     /**
@@ -65,23 +56,13 @@ final class TermClient implements AutoCloseable {
         TermStream stream = streams.get(node);
         if (!closed && (stream == null || stream.isDueForReplacement(nowNanos))) {
             try {
-                stream = TermStream.open(connect(node), probe, nowNanos);
+                stream = TermStream.open(channels.connect(node), probe, nowNanos);
                 streams.put(node, stream);
             } catch (RuntimeException e) {
                 LOG.debug("cannot ask {} for its term: {}", node.name(), e.toString());
             }
         }
         return stream;
-    }
-
-    /** Answers are handled on the network thread. */
-    private ManagedChannel connect(RaftPeer node) {
-        return NettyChannelBuilder.forTarget(node.address())
-                .proxyDetector(_ -> null)
-                .sslContext(Objects.requireNonNull(tls))
-                .disableRetry()
-                .directExecutor()
-                .build();
     }
 
     /** Ends the waits for late answers. Called periodically, which saves a timer for each query. */

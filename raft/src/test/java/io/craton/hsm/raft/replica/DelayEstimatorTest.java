@@ -76,6 +76,7 @@ class DelayEstimatorTest {
         for (long i = 0; i < time.toNanos() / TICK; i++) {
             pass(TICK);
         }
+        pass(time.toNanos() % TICK);
     }
 
     private void pass(long nanos) {

@@ -37,7 +37,9 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
@@ -91,6 +93,40 @@ class PeerCallsTest {
             }
             assertThat(node.status(G1).term()).isLessThan(9);
         }
+    }
+
+    @Test
+    void acceptsSharedHeartbeatsOnlyUnderTheSendersOwnCertificate() {
+        TestCluster.found(directory.resolve("heartbeats"));
+        RaftSettings settings = settings("heartbeats");
+        try (RaftNode _ = RaftNode.start(settings)) {
+            sendHeartbeats(settings, candidate, CANDIDATE, CANDIDATE);
+            assertDenied(() -> sendHeartbeats(settings, tls, CANDIDATE));
+            assertDenied(() -> sendHeartbeats(settings, elsewhere, "other.example"));
+            assertDenied(() -> sendHeartbeats(settings, candidate, CANDIDATE, "n1"));
+        }
+    }
+
+    private static void sendHeartbeats(RaftSettings settings, TlsFiles files, String... senders) {
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        boolean _ = call(settings, files, stub -> {
+            var stream = stub.getChannel().newCall(SharedHeartbeats.METHOD, stub.getCallOptions());
+            stream.start(
+                    new ClientCall.Listener<>() {
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            boolean _ = status.isOk()
+                                    ? ended.complete(true)
+                                    : ended.completeExceptionally(status.asRuntimeException());
+                        }
+                    },
+                    new Metadata());
+            for (String sender : senders) {
+                stream.sendMessage(new SharedHeartbeat(sender, List.of(), List.of()));
+            }
+            stream.halfClose();
+            return ended.join();
+        });
     }
 
     /** The removed node is still listed in the configuration files of the others. */

@@ -1,0 +1,63 @@
+package io.craton.hsm.raft.replica;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.AwaitForSignal;
+
+/**
+ * Wakes the thread that applies committed entries. Ratis's own signal is lost if it comes just before the wait, so that
+ * thread polls every 100 ms. This one is kept until the next wait. Thread-safe, for one waiting thread.
+ */
+final class CommitSignal extends AwaitForSignal {
+    /** Ratis 3.3.0 signals every event that the thread waits for, so the poll is only a safeguard. */
+    private static final Duration POLL = Duration.ofSeconds(5);
+
+    private final Semaphore signals = new Semaphore(0);
+
+    CommitSignal(Object name) {
+        super(name);
+    }
+
+    /** Replaces the signal of a replica. Ratis has no API for this, so its field is set by reflection. */
+    static void install(RaftServer.Division division) {
+        try {
+            Object state = field(division, "state").get(division);
+            Method getUpdater = state.getClass().getDeclaredMethod("getStateMachineUpdater");
+            getUpdater.setAccessible(true);
+            Object updater = getUpdater.invoke(state);
+            CommitSignal signal = new CommitSignal(division.getMemberId());
+            field(updater, "awaitForSignal").set(updater, signal);
+            signal.signal(); // in case the former signal has just got one
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("unsupported Ratis version: cannot replace its commit signal", e);
+        }
+    }
+
+    private static Field field(Object owner, String name) throws NoSuchFieldException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    @Override
+    public void signal() {
+        signals.release();
+    }
+
+    @Override
+    public void await() throws InterruptedException {
+        signals.acquire();
+        signals.drainPermits();
+    }
+
+    /** Waits at least {@link #POLL}. The caller reads the state afterwards, so one return covers all signals so far. */
+    @Override
+    public boolean await(long time, TimeUnit unit) throws InterruptedException {
+        boolean signalled = signals.tryAcquire(Math.max(POLL.toNanos(), unit.toNanos(time)), TimeUnit.NANOSECONDS);
+        return signals.drainPermits() > 0 || signalled;
+    }
+}
