@@ -52,8 +52,11 @@ public final class NodeSystem implements AutoCloseable {
      */
     private static final Duration CONNECTIONS_END = Duration.ofSeconds(2);
 
-    /** Until a failed node has missed a heartbeat, some of the gossip about joining and leaving nodes is sent to it. */
+    /** Until a failed node counts as unreachable, some of the gossip about joining and leaving nodes is sent to it. */
     private static final long MAX_HEARTBEAT_SECONDS = 10;
+
+    /** The missed heartbeats after which a node counts as unreachable. With fewer, Pekko warns of each heartbeat. */
+    private static final int MISSED_HEARTBEATS = 3;
 
     /** The cluster role by which a member advertises the compatible key policy. */
     private static final String COMPATIBLE_ROLE = "key-policy-compatible";
@@ -142,12 +145,14 @@ public final class NodeSystem implements AutoCloseable {
     private static Config configuration(NodeSystemSettings settings) {
         NodeAddress self = settings.selfAddress();
         ClassLoader loader = NodeSystem.class.getClassLoader();
+        Duration heartbeat = heartbeatInterval(settings);
         return ConfigFactory.parseMap(Map.of(
                         "pekko.remote.artery.canonical.hostname", self.host(),
                         "pekko.remote.artery.canonical.port", self.actorPort(),
                         "pekko.remote.artery.bind.hostname", settings.listener().host(),
                         "pekko.cluster.split-brain-resolver.stable-after", settings.lostAfter(),
-                        "pekko.cluster.failure-detector.heartbeat-interval", heartbeatInterval(settings),
+                        "pekko.cluster.failure-detector.heartbeat-interval", heartbeat,
+                        "pekko.cluster.failure-detector.acceptable-heartbeat-pause", heartbeat.multipliedBy(MISSED_HEARTBEATS),
                         "pekko.cluster.roles", roles(settings.keyPolicy())))
                 .withFallback(ConfigFactory.parseResources(NodeSystem.class, "node.conf"))
                 .withFallback(ConfigFactory.defaultReference(loader))
