@@ -16,8 +16,11 @@ final class IdleLimit {
 
     static final Duration SETTLED = Duration.ofSeconds(10);
 
-    /** How long all members must have responded before the long limit applies. */
-    static final Duration SETTLING = Duration.ofMinutes(1);
+    /**
+     * How long all members must have responded before the long limit applies. A replica that lost its disk needs entries
+     * after {@link Recoveries#settling}; if it is later than this, it waits for the long limit.
+     */
+    static final Duration SETTLING = Duration.ofSeconds(20);
 
     /** Heartbeats are answered every 150 ms, and no process restarts within this time. */
     static final long AWAY_MILLIS = 1_000;

@@ -41,14 +41,14 @@ class IdleLimitTest {
     }
 
     @Test
-    void isLongOnlyOnceAllMembersHaveBeenThereForAMinute() {
+    void isLongOnlyOnceAllMembersHaveBeenThereForAWhile() {
         assertThat(after(ALL_THERE, Duration.ZERO)).isEqualTo(IdleLimit.UNSETTLED);
         assertThat(after(ALL_THERE, IdleLimit.SETTLING.minusNanos(1))).isEqualTo(IdleLimit.UNSETTLED);
         assertThat(after(ALL_THERE, IdleLimit.SETTLING)).isEqualTo(IdleLimit.SETTLED);
     }
 
     @Test
-    void isShortAgainForAMinuteAfterAMemberWasAway() {
+    void isShortAgainForAWhileAfterAMemberWasAway() {
         settle();
         Duration away = IdleLimit.SETTLING.plusSeconds(5);
         GroupProgress gap = progress(RaftMember.Role.VOTER, 0, RaftMember.Role.VOTER, IdleLimit.AWAY_MILLIS + 1);
