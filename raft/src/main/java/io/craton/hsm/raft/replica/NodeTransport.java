@@ -63,12 +63,7 @@ final class NodeTransport implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
             node.followers().add(division.getMemberId().getGroupId(), follower);
-            return new Appender(
-                    division,
-                    leader,
-                    follower,
-                    Objects.requireNonNull(services),
-                    node);
+            return new Appender(division, leader, follower, Objects.requireNonNull(services), node);
         }
     }
 

@@ -39,9 +39,15 @@ import org.jspecify.annotations.Nullable;
  * @param heartbeats receives the shared heartbeats of other nodes
  */
 record PeersOnly(
-        SslContext tls, PeerCertificates peers, Recoveries recoveries, LeaderHeartbeats leaders, TermService terms, SharedHeartbeats heartbeats)
+        SslContext tls,
+        PeerCertificates peers,
+        Recoveries recoveries,
+        LeaderHeartbeats leaders,
+        TermService terms,
+        SharedHeartbeats heartbeats)
         implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
-    private static final List<String> PEER_SERVICES = List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE);
+    private static final List<String> PEER_SERVICES =
+            List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE);
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {

@@ -30,7 +30,8 @@ final class RatisConfiguration {
         NodeTransport.set(parameters, node);
         GrpcConfigKeys.TLS.setConf(parameters, PeerTls.clientConfig(tls));
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, new PeersOnly(new PeerTls(tls), peers, node.recoveries(), node.leaders(), terms, node.heartbeats()));
+                parameters,
+                new PeersOnly(new PeerTls(tls), peers, node.recoveries(), node.leaders(), terms, node.heartbeats()));
         return parameters;
     }
 

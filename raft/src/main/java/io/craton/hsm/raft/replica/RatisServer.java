@@ -3,7 +3,6 @@ package io.craton.hsm.raft.replica;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.GroupId;
-import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.membership.GroupMembers;
@@ -226,7 +225,8 @@ final class RatisServer implements AutoCloseable {
 
     /** Begins the work of every heartbeat interval. {@code check} is part of it, and must not block. */
     void startHeartbeats(Runnable check) {
-        GroupMembers members = Objects.requireNonNull(replicas.get(GroupId.META)).members();
+        GroupMembers members =
+                Objects.requireNonNull(replicas.get(GroupId.META)).members();
         timeouts.everyHeartbeat(() -> {
             heartbeats.send(members.current(), System.nanoTime());
             replicas.values().forEach(replica -> timers.stop(replica.division()));

@@ -63,7 +63,8 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
     SharedHeartbeats(RaftSettings settings, PeerChannels channels, ElectionTimers timers) {
         this.self = settings.self();
         this.meta = RaftGroupId.valueOf(GroupId.META.uuid(settings.clusterName()));
-        this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(ElectionTimeouts.of(settings).heartbeatMillis());
+        this.heartbeatNanos =
+                TimeUnit.MILLISECONDS.toNanos(ElectionTimeouts.of(settings).heartbeatMillis());
         this.channels = channels;
         this.timers = timers;
     }

@@ -66,8 +66,10 @@ class SharedHeartbeatsTest {
                 .orElseThrow();
 
         cluster.stop(follower);
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> followers(cluster.leader(G1)).stream()
-                .anyMatch(it -> it.member().name().equals(follower) && !it.answers()));
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> followers(cluster.leader(G1)).stream()
+                        .anyMatch(it -> it.member().name().equals(follower) && !it.answers()));
         cluster.start(follower);
 
         var _ = awaitCover();

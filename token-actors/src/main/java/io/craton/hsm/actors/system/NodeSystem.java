@@ -152,7 +152,8 @@ public final class NodeSystem implements AutoCloseable {
                         "pekko.remote.artery.bind.hostname", settings.listener().host(),
                         "pekko.cluster.split-brain-resolver.stable-after", settings.lostAfter(),
                         "pekko.cluster.failure-detector.heartbeat-interval", heartbeat,
-                        "pekko.cluster.failure-detector.acceptable-heartbeat-pause", heartbeat.multipliedBy(MISSED_HEARTBEATS),
+                        "pekko.cluster.failure-detector.acceptable-heartbeat-pause",
+                                heartbeat.multipliedBy(MISSED_HEARTBEATS),
                         "pekko.cluster.roles", roles(settings.keyPolicy())))
                 .withFallback(ConfigFactory.parseResources(NodeSystem.class, "node.conf"))
                 .withFallback(ConfigFactory.defaultReference(loader))
