@@ -1,7 +1,10 @@
 # Creates the cache of parsed and linked classes and method profiles (JEP 483, 514, 515) that lets a node start in about
-# half the CPU time. The cache is optional. Sourced by bin/craton.
+# half the CPU time. The cache is optional; see docs/internals/start-up.md. Sourced by bin/craton.
 
 readonly AOT_TRAINING_SECONDS=120
+# The workload runs for a fixed time, so that a slow machine trains less instead of longer.
+readonly AOT_WORKLOAD_SECONDS=5
+readonly AOT_WORKLOAD_TIMEOUT_SECONDS=30
 
 # Prints the JVM flags that write a cache to file $2. If $2 is empty, prints the flags that use the cache $1, provided
 # that it matches the current build.
@@ -15,7 +18,7 @@ aot_flags() {
     echo "-Xlog:cds*=error,aot*=error"
 }
 
-# Starts a temporary two-node cluster, initialises a token and stops the cluster. The JVM writes the cache on exit.
+# Starts a temporary two-node cluster, runs a workload and stops the cluster. The JVM of n1 writes the cache on exit.
 train_aot_cache() {
     local scratch
     scratch=$(mktemp -d)
@@ -30,10 +33,11 @@ train_aot_cache() {
         export AOT_CACHE_OUTPUT=$scratch/node.aot
         start_process n1
         await_serving
-        CRATON_HSM_CONFIG=$home/client.conf "$token_tool" init --module "$module" --label training \
-            --so-pin-file "$home/so.pin" --user-pin-file "$home/user.pin"
-        (ADMIN_AOT_CACHE_OUTPUT=$scratch/admin.aot admin_program io.craton.hsm.ops.cli.AdminTraining)
+        train_operations
+        train_failover
         kill -TERM "$(pid_of n1)" "$(pid_of n2)"
+        # Writing the node's cache leaves a processor free.
+        (ADMIN_AOT_CACHE_OUTPUT=$scratch/admin.aot admin_program io.craton.hsm.ops.cli.AdminTraining)
         await_cache
     ) >"$scratch/log" 2>&1; then
         echo "craton: could not create the start-up cache, so nodes will start more slowly. Last log line: $(tail -n 1 "$scratch/log")" >&2
@@ -42,6 +46,44 @@ train_aot_cache() {
     [ ! -s "$scratch/node.aot" ] || mv "$scratch/node.aot" "$aot_cache"
     [ ! -s "$scratch/admin.aot" ] || mv "$scratch/admin.aot" "$admin_aot_cache"
     rm -rf "$scratch"
+}
+
+# Runs craton-load with the client configuration $1 on the token $2. If it fails, the cache only covers less code.
+training_load() {
+    CRATON_HSM_CONFIG=$1 timeout --foreground --kill-after 1 $AOT_WORKLOAD_TIMEOUT_SECONDS \
+        "$load_tool" "$module" "$2" "$home/user.pin" "${@:3}" || true
+}
+
+# Initialises a token in slot $1 with the label "slot$1", and adds keys to search for.
+training_token() {
+    CRATON_HSM_CONFIG=$home/client.conf "$token_tool" init --module "$module" --slot "$1" --label "slot$1" \
+        --so-pin-file "$home/so.pin" --user-pin-file "$home/user.pin"
+    training_load "$home/client.conf" "slot$1" fill 4
+}
+
+# Sessions, session keys, token keys, signatures and searches through n1. The two tokens are in different groups, so that
+# n1 usually leads one and follows the other.
+train_operations() {
+    local changes=(opensess ecgen unwrap derive token-ecgen find:4 tokeninfo)
+    training_token 0 &
+    training_token 1
+    wait
+    training_load "$home/client.conf" slot0 measure 1 $AOT_WORKLOAD_SECONDS "${changes[@]}" &
+    training_load "$home/client.conf" slot1 measure 1 $AOT_WORKLOAD_SECONDS "${changes[@]}" rsa hmac sha256 random getattr verify &
+    training_load "$home/client.conf" slot0 measure 1 $AOT_WORKLOAD_SECONDS ecdsa token-ecdsa gcm:256 sessinfo
+    wait
+}
+
+# Pauses n2 for longer than an election timeout: its client moves to n1, and the groups elect their leaders again. This
+# is much cheaper than starting a third node to kill it.
+train_failover() {
+    { grep '^socket' "$home/client.conf" | tac; echo "attempt_timeout_ms = 500"; } >"$home/n2-first.conf"
+    training_load "$home/n2-first.conf" slot0 measure 1 3 token-ecdsa derive token-ecgen &
+    sleep 1.5
+    kill -STOP "$(pid_of n2)"
+    sleep 1.2
+    kill -CONT "$(pid_of n2)"
+    wait
 }
 
 # A second JVM writes the cache, and the exiting node waits for it.

@@ -13,6 +13,7 @@ jvm_arguments=$repo/ops/packaging/jvm
 backends_directory=$repo/crypto-backend/target/backends
 module=$repo/pkcs11-gateway/target/native/libcraton_hsm.so
 token_tool=$repo/pkcs11-gateway/target/native/craton-token
+load_tool=$repo/pkcs11-gateway/target/native/craton-load
 
 default_home() {
     echo "$repo/.craton"

@@ -51,7 +51,7 @@ stage_demo() {
     install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
     rm "$root"/bin/lib/bench-*.sh
     install -m 644 -t "$root/bin/lib" "$sources/layout.sh"
-    install -D -s -m 755 -t "$root/demo" "$native/craton-token"
+    install -D -s -m 755 -t "$root/demo" "$native"/craton-{token,load}
     install -s -m 644 -t "$root/demo" "$native/libcraton_hsm.so"
     write_integrity_files "$root/demo/libcraton_hsm.so"
 }

@@ -19,6 +19,7 @@ jvm_arguments=$repo/jvm
 backends_directory=$repo/backends
 module=$repo/demo/libcraton_hsm.so
 token_tool=$repo/demo/craton-token
+load_tool=$repo/demo/craton-load
 
 default_home() {
     local user=${HOME:-$(getent passwd "$(id -u)" | cut -d : -f 6)}
