@@ -123,14 +123,27 @@ public final class JournalRouter implements Extension {
     /**
      * Deletes a persistence id whose actor has ended permanently and whose name is never reused. Events and snapshots
      * are deleted at once. The highest sequence number is deleted when no write can still be in flight; until then,
-     * writes to the id are fenced. Repeating the call, or calling it for an unused id, has no effect. For a resident
-     * id, this node must be the leader.
+     * writes to the id are fenced. Repeating the call, or calling it for an unused id, has no effect, and on the leader
+     * it writes no log entry. For a resident id, this node must be the leader.
      *
      * @return completes when the id is deleted, or fails with a {@link JournalException}
      */
     public CompletionStage<Void> forget(String persistenceId) {
+        if (leadsWithout(persistenceId)) {
+            return CompletableFuture.completedFuture(null);
+        }
         return write(persistenceId, new JournalOp.Forget(persistenceId, JournalOp.ANY_TERM))
                 .thenAccept(outcome -> Failures.check(replica(persistenceId).group(), outcome));
+    }
+
+    /** Whether this node leads the id's group, and so has applied every acknowledged write, and has nothing to delete. */
+    private boolean leadsWithout(String persistenceId) {
+        try {
+            GroupReplica replica = replica(persistenceId);
+            return replica.isReadyLeader() && replica.store().hasNothingToForget(persistenceId);
+        } catch (JournalException e) {
+            return false; // the write reports it
+        }
     }
 
     /**

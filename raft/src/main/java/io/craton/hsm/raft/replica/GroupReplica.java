@@ -158,6 +158,11 @@ public final class GroupReplica implements AutoCloseable {
         recoveries.end(raftGroup);
     }
 
+    /** Whether this node believes that it leads, and has applied everything that earlier leaders committed. */
+    public boolean isReadyLeader() {
+        return tracker.announced().readyTerm().isPresent();
+    }
+
     /** Writes an operation bound to this leader's term. Fails at once if this node is not a ready leader. */
     public CompletableFuture<EntryWriter.Done> writeAsLeader(JournalOp op) {
         OptionalLong term = tracker.announced().readyTerm();

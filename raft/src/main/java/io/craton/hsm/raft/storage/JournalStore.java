@@ -305,6 +305,13 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         return Head.decode(get(Keys.head(id)));
     }
 
+    /** Whether the id was never written or is already forgotten. */
+    public boolean hasNothingToForget(String id) {
+        Head head = head(id);
+        return head.forgotten()
+                || head.equals(Head.EMPTY) && get(Keys.upload(id)) == null && scan(Keys.snapshots(id)).isEmpty();
+    }
+
     /**
      * Reads the matching snapshot with the highest sequence number, in a consistent view. {@code reader} decodes it and
      * must not keep it.

@@ -52,6 +52,18 @@ class ForgottenIdsTest {
         Plugins.end(system);
     }
 
+    @Test
+    void forgetsUnwrittenIdsWithoutLogEntries() {
+        ActorSystem system = Plugins.embedded(directory);
+        JournalRouter router = JournalRouter.get(system);
+        Plugins plugins = new Plugins(system);
+        plugins.save(Plugins.at(id(0, 0), 1), new Word("only a snapshot"));
+        assertThat(router.forget(id(0, 1))).as("without waiting for a commit").isCompleted();
+        forget(router, List.of(id(0, 0)));
+        assertThat(plugins.load(id(0, 0), SnapshotSelectionCriteria.latest())).isEmpty();
+        Plugins.end(system);
+    }
+
     private static String id(int lot, int number) {
         return PersistenceIds.roaming(new GroupId(1), "session-" + lot + "-" + number);
     }

@@ -19,18 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes ended sessions from the journal, for all tokens that this node leads. It outlives the token actors, because a
- * session stays ended after a change of leader. Thread-safe.
+ * Deletes ended sessions from the journal, for all tokens that this node leads. It deletes them in batches, so that they share log entries. It outlives the token actors, because a session stays ended after a
+ * change of leader. Thread-safe.
  */
 public final class EndedSessions implements AutoCloseable {
     /** Maximum concurrent deletions, so that a burst of them does not delay applications' changes. */
-    static final int AT_ONCE = 64;
+    static final int AT_ONCE = 256;
 
     /** Four times the sessions of a full token. Any beyond this stay in the journal. */
     static final int MAX_WAITING = 65_536;
@@ -38,13 +39,20 @@ public final class EndedSessions implements AutoCloseable {
     /** In each attempt the journal already spends seconds looking for the leader. */
     static final int MAX_TRIES = 5;
 
+    /** Sessions that end within this time are deleted together. */
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(500);
+
     /** The delay before each attempt. Before the first, it lets a session copy finish writing its last event. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(EndedSessions.class);
 
     private final Consensus consensus;
-    private final Duration pause;
+    private final Function<Duration, Executor> after;
+
+    /** The sessions that have ended since the batch was begun. */
+    private final List<SessionHandle> batch = new ArrayList<>();
+
     private final Queue<SessionHandle> waiting = new ArrayDeque<>();
     private int underWay;
     /** Whether a warning was logged since the last success. */
@@ -53,12 +61,12 @@ public final class EndedSessions implements AutoCloseable {
     private boolean closed;
 
     public EndedSessions(Consensus consensus) {
-        this(consensus, PAUSE);
+        this(consensus, delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    EndedSessions(Consensus consensus, Duration pause) {
+    EndedSessions(Consensus consensus, Function<Duration, Executor> after) {
         this.consensus = consensus;
-        this.pause = pause;
+        this.after = after;
     }
 
     /** The sessions ended by {@code event}, which turned {@code before} into {@code after}. */
@@ -111,13 +119,27 @@ public final class EndedSessions implements AutoCloseable {
 
     /** Schedules the deletion of sessions whose end is committed. */
     void forget(Collection<SessionHandle> ended) {
-        if (!ended.isEmpty()) {
-            List<SessionHandle> due = List.copyOf(ended);
-            later().execute(() -> {
-                take(due);
-                fill();
+        if (!ended.isEmpty() && beginsBatch(ended)) {
+            after.apply(BATCH_INTERVAL).execute(() -> {
+                List<SessionHandle> due = endBatch();
+                after.apply(PAUSE).execute(() -> {
+                    take(due);
+                    fill();
+                });
             });
         }
+    }
+
+    private synchronized boolean beginsBatch(Collection<SessionHandle> ended) {
+        boolean isFirst = batch.isEmpty();
+        batch.addAll(ended);
+        return isFirst;
+    }
+
+    private synchronized List<SessionHandle> endBatch() {
+        List<SessionHandle> due = List.copyOf(batch);
+        batch.clear();
+        return due;
     }
 
     private synchronized void take(List<SessionHandle> due) {
@@ -158,7 +180,7 @@ public final class EndedSessions implements AutoCloseable {
 
     private void answered(SessionHandle session, int number, @Nullable Throwable failure) {
         if (mayTryAgain(session, number, failure)) {
-            later().execute(() -> attempt(session, number + 1));
+            after.apply(PAUSE).execute(() -> attempt(session, number + 1));
         } else {
             fill();
         }
@@ -178,10 +200,6 @@ public final class EndedSessions implements AutoCloseable {
         }
         underWay--;
         return false;
-    }
-
-    private Executor later() {
-        return CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Waiting deletions are left to the next leader. */

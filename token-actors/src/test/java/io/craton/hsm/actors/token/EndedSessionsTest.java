@@ -14,12 +14,15 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -68,9 +71,29 @@ class EndedSessionsTest {
     }
 
     @Test
+    void deletesSessionsTogetherAndEachOnlyAfterAFullPause() {
+        Journal journal = new Journal(CompletableFuture::new);
+        Queue<Runnable> timers = new ArrayDeque<>();
+        try (EndedSessions ended = new EndedSessions(journal, _ -> timers::add)) {
+            ended.forget(List.of(FIRST));
+            ended.forget(List.of(SECOND));
+            assertThat(timers).hasSize(1);
+            timers.remove().run();
+            ended.forget(List.of(SessionHandle.of(SLOT, 3)));
+            assertThat(journal.asked()).isEmpty();
+            timers.remove().run();
+            assertThat(journal.asked()).hasSize(2);
+            timers.remove().run();
+            timers.remove().run();
+            assertThat(journal.asked()).hasSize(3);
+            assertThat(timers).isEmpty();
+        }
+    }
+
+    @Test
     void limitsConcurrentDeletions() {
         Journal journal = new Journal(CompletableFuture::new);
-        try (EndedSessions ended = new EndedSessions(journal, Duration.ZERO)) {
+        try (EndedSessions ended = new EndedSessions(journal, _ -> ForkJoinPool.commonPool())) {
             ended.forget(sessions(EndedSessions.AT_ONCE + 1));
             await().until(() -> journal.asked().size() == EndedSessions.AT_ONCE);
             await().during(Duration.ofMillis(200)).until(() -> journal.asked().size() == EndedSessions.AT_ONCE);
@@ -85,7 +108,7 @@ class EndedSessionsTest {
         Journal journal = new Journal(() -> CompletableFuture.failedFuture(new IllegalStateException("no leader")));
         int sessions = EndedSessions.AT_ONCE + 1;
         int tries = sessions * EndedSessions.MAX_TRIES;
-        try (EndedSessions ended = new EndedSessions(journal, Duration.ZERO)) {
+        try (EndedSessions ended = new EndedSessions(journal, _ -> ForkJoinPool.commonPool())) {
             ended.forget(sessions(sessions));
             await().until(() -> journal.asked().size() == tries);
             await().during(Duration.ofMillis(200)).until(() -> journal.asked().size() == tries);
@@ -96,7 +119,7 @@ class EndedSessionsTest {
     @Test
     void dropsRequestsOverTheQueueLimit() {
         Journal journal = new Journal(() -> CompletableFuture.completedFuture(null));
-        try (EndedSessions ended = new EndedSessions(journal, Duration.ZERO)) {
+        try (EndedSessions ended = new EndedSessions(journal, _ -> ForkJoinPool.commonPool())) {
             ended.forget(sessions(EndedSessions.MAX_WAITING));
             await().atMost(Duration.ofSeconds(30)).until(() -> journal.asked().size() == EndedSessions.MAX_WAITING);
             ended.forget(sessions(EndedSessions.MAX_WAITING + 1));
