@@ -103,7 +103,7 @@ $(foreach variant,$(VARIANTS),$(eval $(call compile,$(variant))))
 # $(1) as objects of variant $(2).
 objects = $(addprefix $(OUT)/test/$(2)/,$(addsuffix .o,$(1)))
 LIBRARY_TESTS := library_test life_test process_test operation_test function_test survival_test async_test validation_test secure_test gateways_test \
-    receipts_test
+    receipts_test parking_test
 FUZZ := fuzz_library inner_gateway $(LIBRARY)
 
 PROGRAMS := library_test library_test_sanitized library_test_races libcraton_hsm_sanitized.so libcraton_hsm_races.so \

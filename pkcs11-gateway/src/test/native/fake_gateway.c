@@ -16,6 +16,8 @@
  *   majority=N      has a majority again from request N on
  *   late=N          delays every Nth request
  *   named=1         advertises the gateways currently listed in the file SOCKET.named, one per line
+ *   parks=N         parks every session, and resumes all (1) or none (2); otherwise it knows neither request
+ *   sessions=N      allows N open sessions
  *   approved=1      reports approved mode
  *   absent=1        slot 0 reports that its token is not present
  *   closes=TYPE     closes the connection on every request of this type
@@ -72,6 +74,8 @@ static atomic_uint requests;
 static unsigned silent, drop_at, retry, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
 static unsigned holds, receipts, uncommitted, restarts;
 static atomic_uint presences;
+static unsigned parks, max_sessions;
+static atomic_uint open_sessions;
 static char named_path[160];
 static char released_path[160];
 static atomic_bool user_pin_set;
@@ -369,12 +373,25 @@ static CK_RV answer_slots(struct exchange *x) {
     return CKR_OK;
 }
 
+static CK_RV answer_parking(struct exchange *x) {
+    ch_put_u8(&x->body, x->type == CH_TYPE_PARK_SESSION || parks == 1);
+    ch_put_u16(&x->body, 0);
+    return parks == 0 ? CKR_FUNCTION_NOT_SUPPORTED : CKR_OK;
+}
+
 static CK_RV answer_sessions(struct exchange *x) {
     if (x->type == CH_TYPE_OPEN_SESSION) {
         struct ch_open_session_request request;
         ch_get_open_session_request(&x->in, &request);
+        if (max_sessions != 0 && open_sessions == max_sessions) {
+            return CKR_SESSION_COUNT;
+        }
+        open_sessions++;
         struct ch_open_session_reply reply = {.session = x->sequence << 8 | request.slot};
         ch_put_open_session_reply(&x->body, &reply);
+    } else if (x->type == CH_TYPE_CLOSE_SESSION) {
+        open_sessions--;
+        ch_put_u16(&x->body, 0);
     } else if (x->type == CH_TYPE_SESSION_INFO) {
         struct ch_session_info_request request;
         ch_get_session_info_request(&x->in, &request);
@@ -613,6 +630,9 @@ static CK_RV answer(struct exchange *x) {
             return answer_receipts(x);
         case CH_TYPE_GATEWAYS:
             return answer_gateways(x);
+        case CH_TYPE_PARK_SESSION:
+        case CH_TYPE_RESUME_SESSION:
+            return answer_parking(x);
         case CH_TYPE_SLOT_LIST:
         case CH_TYPE_TOKEN_INFO:
         case CH_TYPE_MECHANISM_LIST:
@@ -806,6 +826,7 @@ static void option(const char *text_of) {
     } names[] = {
         {"silent=", &silent}, {"drop=", &drop_at}, {"retry=", &retry},
         {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
+        {"parks=", &parks}, {"sessions=", &max_sessions},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
         {"approved=", &approved}, {"absent=", &absent}, {"closes=", &closes},
         {"holds=", &holds}, {"receipts=", &receipts},

@@ -74,6 +74,7 @@ extern const struct test validation_tests[];
 extern const struct test secure_tests[];
 extern const struct test gateways_tests[];
 extern const struct test receipts_tests[];
+extern const struct test parking_tests[];
 
 /* Starts node 0..4 with these options, separated by blanks; returns when it accepts connections. */
 pid_t start_node(unsigned node, const char *options);

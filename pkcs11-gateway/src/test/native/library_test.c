@@ -28,7 +28,7 @@ static const char *fake;
 static const char *module;
 static void *library;
 
-static const struct test *const groups[] = {life_tests, process_tests, operation_tests, function_tests, survival_tests, async_tests, validation_tests, secure_tests, gateways_tests, receipts_tests};
+static const struct test *const groups[] = {life_tests, process_tests, operation_tests, function_tests, survival_tests, async_tests, validation_tests, secure_tests, gateways_tests, receipts_tests, parking_tests};
 
 double seconds(void) {
     struct timespec now;

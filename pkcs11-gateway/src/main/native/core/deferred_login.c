@@ -58,6 +58,16 @@ void ch_login_accepted(struct ch_session *session, const CK_UTF8CHAR *pin, CK_UL
     (void)pthread_mutex_unlock(&logins->lock);
 }
 
+bool ch_login_was_accepted(struct ch_session *session, const CK_UTF8CHAR *pin, CK_ULONG size) {
+    struct ch_logins *logins = &session->library->logins;
+    struct ch_accepted_pin given = digest_of(logins, pin, size);
+    (void)pthread_mutex_lock(&logins->lock);
+    bool accepted = same(&logins->accepted[session->slot], &given);
+    (void)pthread_mutex_unlock(&logins->lock);
+    explicit_bzero(&given, sizeof given);
+    return accepted;
+}
+
 void ch_login_forget(struct ch_session *session) {
     struct ch_logins *logins = &session->library->logins;
     (void)pthread_mutex_lock(&logins->lock);

@@ -39,6 +39,8 @@ void ch_logins_free(struct ch_logins *logins);
 
 /* The cluster has accepted the user's PIN. */
 void ch_login_accepted(struct ch_session *session, const CK_UTF8CHAR *pin, CK_ULONG size);
+/* Whether this is the PIN that was last accepted on the session's token, and no C_Logout has followed. */
+bool ch_login_was_accepted(struct ch_session *session, const CK_UTF8CHAR *pin, CK_ULONG size);
 /* The application has logged out. */
 void ch_login_forget(struct ch_session *session);
 /* Defers the login. Returns false if the PIN is not known to be correct. */

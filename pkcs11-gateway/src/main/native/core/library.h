@@ -18,6 +18,7 @@
 #include "deferred_login.h"
 #include "facts.h"
 #include "gateways.h"
+#include "parking.h"
 #include "pkcs11.h"
 #include "receipts.h"
 #include "session.h"
@@ -53,12 +54,15 @@ struct ch_library {
     atomic_ullong in_flight[CH_MAX_CALLS];
     /* Cached lower bound of the oldest unanswered request number. It may be too low, never too high. */
     atomic_ullong oldest;
+    /* Counts events after which a request may take effect unnoticed, such as an attempt without an answer. */
+    atomic_ullong disruptions;
     /* Pending functions of asynchronous sessions: each holds a connection. */
     atomic_uint pending;
     /* The last number assigned to a multi-part operation. */
     atomic_ullong operations;
     struct ch_slots slots;
     struct ch_sessions sessions;
+    struct ch_parking parking;
     struct ch_facts_cache facts;
     struct ch_logins logins;
 };
@@ -72,6 +76,11 @@ bool ch_closing(const struct ch_library *library);
 bool ch_pause(struct ch_library *library, uint64_t milliseconds);
 /* Waits until C_Finalize. */
 void ch_wait_for_end(struct ch_library *library);
+
+/* Prevents the reuse of all sessions that exist now. */
+static inline void ch_disrupted(struct ch_library *library) {
+    (void)atomic_fetch_add(&library->disruptions, 1);
+}
 
 /* Milliseconds of the monotonic clock. */
 uint64_t ch_now(void);

@@ -34,6 +34,9 @@ static CK_RV init_token(struct ch_library *library, CK_SLOT_ID slot, CK_UTF8CHAR
     if (rv == CKR_PIN_LEN_RANGE) {
         rv = CKR_PIN_INCORRECT; /* C_InitToken may not return CKR_PIN_LEN_RANGE */
     }
+    if (rv == CKR_OK) {
+        rv = ch_parking_clear(library, (uint32_t)slot, CH_PARKED_ALL);
+    }
     if (rv != CKR_OK) {
         return rv;
     }
@@ -150,11 +153,25 @@ CK_RV ch_login_send(struct ch_session *session, CK_USER_TYPE user, const CK_UTF8
     return send_login(session, user, pin, size, NULL);
 }
 
+/*
+ * Many applications log in on every new session. The node can report an existing login from its lease, whereas a login
+ * request goes to the token's leader and waits for the audit log.
+ */
+static CK_RV refuse_if_logged_in(struct ch_session *session) {
+    CK_SESSION_INFO info;
+    CK_RV rv = ch_session_info(session, &info);
+    bool is_user = rv == CKR_OK && (info.state == CKS_RO_USER_FUNCTIONS || info.state == CKS_RW_USER_FUNCTIONS);
+    return is_user ? CKR_USER_ALREADY_LOGGED_IN : rv;
+}
+
 static CK_RV login_user(struct ch_session *session, const CK_UTF8CHAR *pin, CK_ULONG size) {
     if (!ch_session_is_open(session) && ch_login_defer(session, pin, size)) {
         return CKR_OK;
     }
     CK_RV rv = ch_session_ensure_open(session);
+    if (rv == CKR_OK && ch_login_was_accepted(session, pin, size)) {
+        rv = refuse_if_logged_in(session);
+    }
     if (rv == CKR_OK) {
         rv = ch_login_send(session, CKU_USER, pin, size);
     }
@@ -180,6 +197,9 @@ static CK_RV login(struct ch_session *session, CK_USER_TYPE user, CK_UTF8CHAR *p
         return CKR_OPERATION_NOT_INITIALIZED;
     }
     rv = ch_session_ensure_open(session);
+    if (rv == CKR_OK && user == CKU_SO) {
+        rv = ch_parking_clear(session->library, session->slot, CH_PARKED_READ_ONLY);
+    }
     return rv == CKR_OK ? send_login(session, user, pin, size, operation) : rv;
 }
 

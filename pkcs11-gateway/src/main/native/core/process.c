@@ -166,6 +166,7 @@ static void library_free(struct ch_library *library) {
     ch_gateways_free(&library->gateways);
     ch_receipts_free(&library->receipts);
     ch_sessions_free(&library->sessions);
+    ch_parking_free(&library->parking);
     ch_slots_free(&library->slots);
     ch_facts_free(&library->facts);
     ch_identity_free(&library->identity);
@@ -202,6 +203,7 @@ static struct ch_library *library_new(struct ch_process *process) {
     ch_receipts_init(&library->receipts);
     ch_identity_init(&library->identity);
     ch_sessions_init(&library->sessions);
+    ch_parking_init(&library->parking);
     ch_slots_init(&library->slots);
     ch_facts_init(&library->facts);
     ch_logins_init(&library->logins, parent == NULL ? NULL : &parent->logins);

@@ -7,7 +7,10 @@
 #include "call.h"
 #include "log.h"
 
-/* Marks handles that the library assigned while no gateway was reachable. The cluster's handles are never this high. */
+/*
+ * Marks handles that the library assigned, to a resumed session or while no gateway was reachable. The cluster's handles
+ * are never this high.
+ */
 #define LOCAL_HANDLE (1ULL << 62)
 
 void ch_sessions_init(struct ch_sessions *sessions) {
@@ -57,26 +60,29 @@ void ch_sessions_free(struct ch_sessions *sessions) {
     }
 }
 
-/* handle is 0 where the cluster does not know the session yet. */
-static CK_RV add(struct ch_library *library, uint64_t handle, uint32_t slot, CK_FLAGS flags, CK_SESSION_HANDLE *name) {
-    struct ch_sessions *sessions = &library->sessions;
+static struct ch_session *create(struct ch_library *library, uint32_t slot, CK_FLAGS flags) {
     struct ch_session *session = calloc(1, sizeof *session);
-    if (session == NULL) {
-        return CKR_HOST_MEMORY;
+    if (session != NULL) {
+        session->library = library;
+        session->slot = slot;
+        session->read_write = (flags & CKF_RW_SESSION) != 0;
+        session->asynchronous = (flags & CKF_ASYNC_SESSION) != 0;
+        (void)pthread_mutex_init(&session->lock, NULL);
     }
-    session->library = library;
-    session->name = handle != 0 ? handle : LOCAL_HANDLE | atomic_fetch_add(&sessions->local_handles, 1);
-    session->handle = handle;
-    session->slot = slot;
-    session->read_write = (flags & CKF_RW_SESSION) != 0;
-    session->asynchronous = (flags & CKF_ASYNC_SESSION) != 0;
-    (void)pthread_mutex_init(&session->lock, NULL);
-    *name = session->name;
-    (void)pthread_mutex_lock(lock_of(sessions, session->name));
-    session->next = sessions->buckets[bucket_of(session->name)];
-    sessions->buckets[bucket_of(session->name)] = session;
-    (void)pthread_mutex_unlock(lock_of(sessions, session->name));
-    return CKR_OK;
+    return session;
+}
+
+/* Adds the session to the table, under a handle that the application has never seen. */
+static CK_SESSION_HANDLE add(struct ch_session *session) {
+    struct ch_sessions *sessions = &session->library->sessions;
+    bool is_new = ch_session_is_open(session) && !session->resumed;
+    CK_SESSION_HANDLE name = is_new ? session->handle : LOCAL_HANDLE | atomic_fetch_add(&sessions->local_handles, 1);
+    session->name = name;
+    (void)pthread_mutex_lock(lock_of(sessions, name));
+    session->next = sessions->buckets[bucket_of(name)];
+    sessions->buckets[bucket_of(name)] = session;
+    (void)pthread_mutex_unlock(lock_of(sessions, name));
+    return name;
 }
 
 /* Removes the session from the table. It is freed when the last call leaves it. */
@@ -92,6 +98,7 @@ static void forget(struct ch_session *session) {
     }
     session->closed = true;
     (void)pthread_mutex_unlock(lock_of(sessions, session->name));
+    ch_parking_lost(session);
 }
 
 static void release(struct ch_session *session) {
@@ -100,6 +107,7 @@ static void release(struct ch_session *session) {
     bool last = --session->references == 0 && session->closed;
     (void)pthread_mutex_unlock(lock);
     if (last) {
+        ch_parking_lost(session); /* it may have been opened in the cluster during C_CloseAllSessions */
         destroy(session);
     }
 }
@@ -135,25 +143,6 @@ CK_RV ch_session_find(CK_SESSION_HANDLE handle, struct ch_session **found) {
     return CKR_OK;
 }
 
-/* Leaves *handle unchanged on failure. */
-static CK_RV request_session(struct ch_library *library, uint32_t slot, bool read_write, enum ch_effort effort, uint64_t *handle) {
-    struct ch_call call;
-    struct ch_open_session_request request = {.slot = slot, .read_write = read_write};
-    struct ch_open_session_reply reply;
-    ch_call_begin(&call, library, CH_TYPE_OPEN_SESSION);
-    ch_put_open_session_request(&call.out, &request);
-    CK_RV rv = ch_call_send(&call, effort, slot);
-    if (rv == CKR_OK) {
-        ch_get_open_session_reply(&call.body, &reply);
-        rv = ch_call_read(&call);
-    }
-    if (rv == CKR_OK) {
-        *handle = reply.session;
-    }
-    ch_call_end(&call);
-    return rv;
-}
-
 bool ch_session_is_open(const struct ch_session *session) {
     return session->handle != 0;
 }
@@ -162,7 +151,7 @@ CK_RV ch_session_ensure_open(struct ch_session *session) {
     if (ch_session_is_open(session)) {
         return CKR_OK;
     }
-    CK_RV rv = request_session(session->library, session->slot, session->read_write, CH_ORDINARY, &session->handle);
+    CK_RV rv = ch_parking_open(session, false);
     if (rv == CKR_OK || rv == CKR_CRYPTOKI_NOT_INITIALIZED || rv == CKR_HOST_MEMORY) {
         return rv;
     }
@@ -221,13 +210,21 @@ static CK_RV open_session(struct ch_library *library, CK_SLOT_ID slot, CK_FLAGS 
     if ((flags & CKF_SERIAL_SESSION) == 0) {
         return CKR_SESSION_PARALLEL_NOT_SUPPORTED;
     }
-    uint64_t opened = 0;
-    CK_RV rv = request_session(library, (uint32_t)slot, (flags & CKF_RW_SESSION) != 0, CH_BRIEF, &opened);
+    struct ch_session *session = create(library, (uint32_t)slot, flags);
+    if (session == NULL) {
+        return CKR_HOST_MEMORY;
+    }
+    CK_RV rv = ch_parking_open(session, true);
     if (rv == CKR_DEVICE_ERROR || rv == CKR_TOKEN_NOT_PRESENT) {
         ch_gateways_warn_inaccessible(library);
         rv = CKR_OK;
     }
-    return rv == CKR_OK ? add(library, opened, (uint32_t)slot, flags, handle) : rv;
+    if (rv == CKR_OK) {
+        *handle = add(session);
+    } else {
+        destroy(session);
+    }
+    return rv;
 }
 
 /* The application and callback parameters are unused, because this library sends no notifications. */
@@ -249,16 +246,10 @@ CK_RV C_CloseSession(CK_SESSION_HANDLE handle) {
     if (rv != CKR_OK) {
         return rv;
     }
-    if (!ch_session_is_open(session)) {
-        forget(session);
-        return ch_session_leave(session, CKR_OK);
+    if (ch_session_is_open(session)) {
+        rv = ch_parking_close(session);
     }
-    struct ch_call call;
-    struct ch_close_session_request request = {.session = session->handle};
-    ch_call_begin(&call, session->library, CH_TYPE_CLOSE_SESSION);
-    ch_put_close_session_request(&call.out, &request);
-    rv = ch_call_finish(&call, CH_SLOW, session->slot);
-    if (rv == CKR_OK) {
+    if (!ch_session_is_open(session)) {
         forget(session);
     }
     return ch_session_leave(session, rv);
@@ -278,6 +269,7 @@ static void forget_all(struct ch_sessions *sessions, uint32_t slot) {
             }
             *at = session->next;
             session->closed = true;
+            ch_parking_lost(session);
             if (session->references == 0) {
                 session->next = unused;
                 unused = session;
@@ -305,11 +297,31 @@ CK_RV C_CloseAllSessions(CK_SLOT_ID slot) {
         ch_put_close_all_sessions_request(&call.out, &request);
         rv = ch_call_finish(&call, CH_SLOW, (uint32_t)slot);
     }
+    ch_disrupted(library); /* sessions that were opened or parked during the call may have been closed too */
     if (rv == CKR_OK) {
         ch_slot_changed(&library->slots, (uint32_t)slot);
         forget_all(&library->sessions, (uint32_t)slot);
     }
     ch_leave(library);
+    return rv;
+}
+
+CK_RV ch_session_info(struct ch_session *session, CK_SESSION_INFO *info) {
+    struct ch_call call;
+    struct ch_session_info_request request = {.session = session->handle};
+    struct ch_session_info_reply reply;
+    ch_call_begin(&call, session->library, CH_TYPE_SESSION_INFO);
+    ch_put_session_info_request(&call.out, &request);
+    CK_RV rv = ch_call_send(&call, CH_ORDINARY, session->slot);
+    if (rv == CKR_OK) {
+        ch_get_session_info_reply(&call.body, &reply);
+        rv = ch_call_read(&call);
+    }
+    if (rv == CKR_OK) {
+        CK_FLAGS ours = session->asynchronous ? CKF_ASYNC_SESSION : 0;
+        *info = (CK_SESSION_INFO){reply.slot, reply.state, reply.flags | ours, reply.device_error};
+    }
+    ch_call_end(&call);
     return rv;
 }
 
@@ -320,23 +332,5 @@ CK_RV C_GetSessionInfo(CK_SESSION_HANDLE handle, CK_SESSION_INFO *info) {
     if (rv != CKR_OK) {
         return rv;
     }
-    if (info == NULL) {
-        return ch_session_leave(session, CKR_ARGUMENTS_BAD);
-    }
-    struct ch_call call;
-    struct ch_session_info_request request = {.session = session->handle};
-    struct ch_session_info_reply reply;
-    ch_call_begin(&call, session->library, CH_TYPE_SESSION_INFO);
-    ch_put_session_info_request(&call.out, &request);
-    rv = ch_call_send(&call, CH_ORDINARY, session->slot);
-    if (rv == CKR_OK) {
-        ch_get_session_info_reply(&call.body, &reply);
-        rv = ch_call_read(&call);
-    }
-    if (rv == CKR_OK) {
-        CK_FLAGS ours = session->asynchronous ? CKF_ASYNC_SESSION : 0;
-        *info = (CK_SESSION_INFO){reply.slot, reply.state, reply.flags | ours, reply.device_error};
-    }
-    ch_call_end(&call);
-    return ch_session_leave(session, rv);
+    return ch_session_leave(session, info == NULL ? CKR_ARGUMENTS_BAD : ch_session_info(session, info));
 }

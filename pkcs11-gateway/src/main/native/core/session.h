@@ -35,10 +35,13 @@ struct ch_service {
 struct ch_session {
     struct ch_library *library;
     CK_SESSION_HANDLE name; /* the application's handle */
-    uint64_t handle;        /* the cluster's handle, 0 until opened there; differs from name only after an outage */
+    uint64_t handle;        /* the cluster's handle, 0 until opened there; differs from name if it was resumed or opened late */
     uint32_t slot;
     bool read_write;
     bool asynchronous;
+    bool resumed;   /* it was parked before */
+    bool counted;   /* as open by the parking list, and guarded by its lock */
+    uint64_t epoch; /* when it was opened in the cluster; see parking.c */
     atomic_bool closed;    /* removed from the table */
     unsigned references;   /* guarded by the table's lock */
     struct ch_session *next;
@@ -76,6 +79,8 @@ CK_RV ch_session_find(CK_SESSION_HANDLE handle, struct ch_session **session);
 /* Opens the session in the cluster unless it is already open. */
 CK_RV ch_session_ensure_open(struct ch_session *session);
 bool ch_session_is_open(const struct ch_session *session);
+/* Asks the node for the state of an open session. */
+CK_RV ch_session_info(struct ch_session *session, CK_SESSION_INFO *info);
 /* Unlocks the session, leaves the library and returns rv. Removes a session that the cluster no longer knows. */
 CK_RV ch_session_leave(struct ch_session *session, CK_RV rv);
 /* Records a finished operation. If rv is CKR_OK, C_GetSessionValidationFlags reports on it. */

@@ -207,7 +207,11 @@ static CK_RV token_info(struct ch_library *library, CK_SLOT_ID slot, CK_TOKEN_IN
     if (slot >= CH_MAX_SLOTS) {
         return CKR_SLOT_ID_INVALID;
     }
-    CK_RV rv = fetch_token(&call, library, slot, &entry);
+    CK_RV rv = ch_parking_clear(library, (uint32_t)slot, CH_PARKED_ALL); /* the token counts them as open */
+    if (rv != CKR_OK) {
+        return rv == CKR_CRYPTOKI_NOT_INITIALIZED ? rv : CKR_TOKEN_NOT_PRESENT;
+    }
+    rv = fetch_token(&call, library, slot, &entry);
     if (rv == CKR_OK) {
         fill_token_info(info, &entry);
     } else if (rv == CKR_DEVICE_ERROR || rv == CKR_DEVICE_REMOVED) {

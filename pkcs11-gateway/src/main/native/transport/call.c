@@ -308,10 +308,11 @@ static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) 
  */
 static CK_RV prepare_retry(struct ch_attempt *attempt, enum verdict verdict) {
     struct ch_library *library = attempt->call->library;
+    ch_disrupted(library);
     if (ch_closing(library)) {
         return CKR_CRYPTOKI_NOT_INITIALIZED;
     }
-    if (verdict == LOST) {
+    if (verdict == LOST || attempt->effort == CH_OPTIONAL) {
         return CH_LOST;
     }
     if (attempt->no_majority != CKR_OK && attempt->unavailable >= ch_gateways_count(library)) {
@@ -395,6 +396,9 @@ static void release_number(struct ch_attempt *attempt) {
 static CK_RV conclude(struct ch_attempt *attempt, uint32_t slot, CK_RV rv) {
     struct ch_library *library = attempt->call->library;
     release_number(attempt);
+    if (rv == CKR_DEVICE_ERROR) {
+        ch_disrupted(library);
+    }
     if (rv != CH_LOST && slot != CH_NO_SLOT && attempt->header.stamp != 0) {
         ch_slot_stamped(&library->slots, slot, attempt->header.stamp);
     }
@@ -452,6 +456,7 @@ CK_RV ch_call_poll(struct ch_attempt *attempt, uint32_t wait_ms, uint32_t slot) 
 
 void ch_call_drop(struct ch_attempt *attempt) {
     struct ch_library *library = attempt->call->library;
+    ch_disrupted(library);
     if (attempt->connection != NULL) {
         ch_connection_drop(library, attempt->connection);
     }

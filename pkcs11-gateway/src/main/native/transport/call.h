@@ -13,9 +13,10 @@ enum ch_effort {
     CH_LONG,   /* key creation, which may take minutes: waits, up to a limit, while the node answers probes */
     CH_BRIEF,  /* tries each node once */
     CH_ONCE,   /* must not be sent twice: a broken connection gives CH_LOST */
+    CH_OPTIONAL, /* one attempt at one node: anything but its answer gives CH_LOST */
 };
 
-/* Returned by ch_call_send when the reply to a CH_ONCE request is lost. No CKR code has this value. */
+/* Returned by ch_call_send when the reply to a CH_ONCE or CH_OPTIONAL request is lost. No CKR code has this value. */
 #define CH_LOST (~0UL)
 
 struct ch_call {

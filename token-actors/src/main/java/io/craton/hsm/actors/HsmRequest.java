@@ -67,6 +67,15 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     record CloseSession(SessionHandle session) implements HsmRequest<Unit> {}
 
+    /**
+     * Keeps a session that the application has closed, for {@link ResumeSession} at this node. The node closes it if it
+     * is not resumed soon. The result is false, and the session stays open, if it cannot be parked.
+     */
+    record ParkSession(SessionHandle session) implements HsmRequest<Boolean> {}
+
+    /** The result is true if the session was parked here and can be used again. Otherwise it must be closed. */
+    record ResumeSession(SessionHandle session) implements HsmRequest<Boolean> {}
+
     record CloseAllSessions(SlotId slot) implements HsmRequest<Unit> {}
 
     record GetSession(SessionHandle session) implements HsmRequest<SessionView> {}

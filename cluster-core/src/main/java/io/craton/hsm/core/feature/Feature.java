@@ -40,6 +40,8 @@ public enum Feature {
     STATUS_NOTICES(5),
     /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
     CACHED_SEARCHES(5),
+    /** Nodes keep closed sessions for reuse, and close them later with a command of their own. */
+    PARKED_SESSIONS(5),
     /** Changes of session objects are answered with a receipt before they are committed. */
     SESSION_RECEIPTS(5);
 

@@ -77,6 +77,13 @@ public sealed interface TokenCommand {
 
     record CloseAllSessions(Cause cause) implements Requested {}
 
+    /**
+     * A node closes a session that was parked and not reused. Idempotent.
+     *
+     * @param by the request that parked it, whose result the application no longer needs
+     */
+    record CloseParkedSession(SessionHandle session, RequestId by) implements TokenCommand {}
+
     /** An application has connected to another node. Refused unless it owns the session. */
     record Attach(ApplicationId application, SessionHandle session, String node) implements TokenCommand {}
 

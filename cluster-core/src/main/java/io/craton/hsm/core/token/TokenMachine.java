@@ -53,6 +53,10 @@ public final class TokenMachine {
             case TokenCommand.ChangePin it -> afterRightPin(state, it.cause(), it.role(), changePin(state, it));
             case TokenCommand.OpenSession it -> openSession(state, it);
             case TokenCommand.CloseSession it -> closeSession(state, it);
+            case TokenCommand.CloseParkedSession(SessionHandle session, RequestId by) ->
+                state.hasSession(by.application(), session)
+                        ? Decision.accepted(new TokenEvent.SessionClosed(new Cause(by, 0), session), Result.NOTHING)
+                        : Decision.unchanged();
             case TokenCommand.CloseAllSessions it ->
                 state.application(it.application()).isEmpty()
                         ? Decision.unchanged()

@@ -37,6 +37,7 @@ final class ApplicationHost {
     private final SessionCalls calls;
     private final String incarnation;
     private final ResidencyMachine machine;
+    private final ParkingHost parking;
     private final Map<ApplicationId, Presence> presences = new HashMap<>();
     private final Map<SessionHandle, SessionCopy> copies = new HashMap<>();
     private final Map<SessionHandle, SessionCopy> writers = new HashMap<>();
@@ -50,6 +51,8 @@ final class ApplicationHost {
         this.asks = new LeaderRequests(world, node);
         this.calls = new SessionCalls(world, node, this);
         this.machine = new ResidencyMachine(world.slots());
+        this.parking = new ParkingHost(
+                world, node, asks, closed -> happened(closed.by().application(), new Event.Ended(closed.session())));
         this.incarnation = "n" + node.index() + "/" + world.nextIncarnation();
     }
 
@@ -102,6 +105,7 @@ final class ApplicationHost {
         connectedUntil.merge(call.application(), call.until(), Math::max);
         switch (call.operation()) {
             case RoamingCall.Open _ -> open(call);
+            case RoamingCall.Parking it -> parkOrResume(call, it);
             case RoamingCall.Close(SessionHandle session) ->
                 relay(call, new ClientOperation.Close(session), reply -> {
                     if (reply instanceof Reply.Done) {
@@ -159,6 +163,25 @@ final class ApplicationHost {
             }
             calls.answer(call, reply);
         });
+    }
+
+    private void parkOrResume(RoamingCall call, RoamingCall.Parking operation) {
+        if (parking.isDuplicate(call)) {
+            return;
+        }
+        SessionCopy here = copies.get(operation.session());
+        boolean done = here != null
+                && here.isOpen()
+                && !here.copy().isBehind(call.moves())
+                && switch (operation) {
+                    case RoamingCall.Park _ ->
+                        parking.park(
+                                call,
+                                here,
+                                of(call.application()).orElseThrow().sessions().keySet());
+                    case RoamingCall.Resume _ -> parking.resume(call, here);
+                };
+        calls.answer(call, done ? new Reply.Done(Result.NOTHING) : new Reply.Refused(Fault.ACTION_PROHIBITED));
     }
 
     /** Sends the operation to the token's leader. If it does not answer, the application retries. */

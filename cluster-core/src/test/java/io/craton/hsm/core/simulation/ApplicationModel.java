@@ -72,6 +72,7 @@ final class ApplicationModel {
                 sessions.remove(session);
                 objects.keySet().removeIf(object -> object.owner(slot).equals(session));
             }
+            case RoamingCall.Parking _ -> throw new IllegalArgumentException("not modelled: " + operation);
             case RoamingCall.LogIn _ -> changeLogin();
             case RoamingCall.LogOut _ -> {
                 changeLogin();
@@ -118,6 +119,7 @@ final class ApplicationModel {
                 require(reply instanceof Reply.Done, "a session was lost before it was closed", reply);
                 closed.put(session, now);
             }
+            case RoamingCall.Parking _ -> throw new IllegalArgumentException("not modelled: " + operation);
             case RoamingCall.LogIn(SessionHandle session) -> {
                 require(reply instanceof Reply.Done || !sessions.contains(session), "the right PIN was refused", reply);
                 loginIs(reply instanceof Reply.Done);

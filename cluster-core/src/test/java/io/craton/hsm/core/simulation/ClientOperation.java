@@ -14,6 +14,8 @@ sealed interface ClientOperation {
 
     record CloseAll() implements ClientOperation {}
 
+    record CloseParked(SessionHandle session) implements ClientOperation {}
+
     record LogIn(SessionHandle session, boolean rightPin) implements ClientOperation {}
 
     record LogOut(SessionHandle session) implements ClientOperation {}
@@ -28,7 +30,7 @@ sealed interface ClientOperation {
     default boolean takesAway() {
         return switch (this) {
             case Open _, OpenAt _, LogIn _, Create _ -> false;
-            case Close _, CloseAll _, LogOut _, Change _, Destroy _ -> true;
+            case Close _, CloseAll _, CloseParked _, LogOut _, Change _, Destroy _ -> true;
         };
     }
 }

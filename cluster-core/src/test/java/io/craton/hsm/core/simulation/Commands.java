@@ -24,6 +24,8 @@ final class Commands {
             case ClientOperation.OpenAt(boolean readWrite, String residency) ->
                 new TokenCommand.OpenSession(cause, readWrite, residency);
             case ClientOperation.Close(var session) -> new TokenCommand.CloseSession(cause, session);
+            case ClientOperation.CloseParked(var session) ->
+                new TokenCommand.CloseParkedSession(session, cause.request());
             case ClientOperation.CloseAll() -> new TokenCommand.CloseAllSessions(cause);
             case ClientOperation.LogIn(var session, boolean _) ->
                 new TokenCommand.CountPinTry(cause, new TokenCommand.PinUse.ForLogin(session, Role.USER), true);

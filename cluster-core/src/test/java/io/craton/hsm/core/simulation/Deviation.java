@@ -69,6 +69,15 @@ enum Deviation {
     /** As with key leases, a login waits for no node. */
     LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 1),
 
+    /** A node parks a session that still has objects. */
+    PARKED_WITH_OBJECTS(Workload.REQUESTS, 1),
+    /** The client parks and resumes a session although a request in it may still take effect. */
+    PARKED_AFTER_A_DISRUPTION(Workload.REQUESTS, 10),
+    /** The client leaves parked sessions open when the application closes its last session. */
+    PARKED_OUTLIVES_THE_LAST_SESSION(Workload.REQUESTS, 9),
+    /** The client uses a parked session although the node has not confirmed that it no longer expires. */
+    UNANSWERED_RESUME_TRUSTED(Workload.REQUESTS, 3),
+
     /** A node ignores how often the application has moved. */
     MOVES_IGNORED(Workload.MOVES, 1),
     /** The client does not count a late answer from a node it has left as a move. */

@@ -7,6 +7,7 @@ import io.craton.hsm.core.simulation.World.Workload;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,6 +51,19 @@ final class MoveSimulationTest {
         }
     }
 
+    @Test
+    void reusesClosedSessionsWithoutTheApplicationNoticing() {
+        Tally total = new Tally();
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            World world = new World(seed, Set.of(), Workload.REQUESTS);
+            runUntil(world, seed, DURATION);
+            total.add(world.invariants().tally());
+        }
+        System.out.println("seeds " + FIRST_SEED + ".." + (FIRST_SEED + SEEDS - 1) + ": " + total);
+        assertThat(total.resumed).isGreaterThan(3 * SEEDS);
+        assertThat(total.expired).isGreaterThan(SEEDS);
+    }
+
     private static void partInPeace(World world, long seed) {
         boolean inTheMiddle = seed % 2 == 0;
         if (inTheMiddle) {
@@ -82,7 +96,7 @@ final class MoveSimulationTest {
     }
 
     private static Stream<Deviation> mistakes() {
-        return Stream.of(Workload.MOVES, Workload.RECEIPTS).flatMap(Deviation::of);
+        return Stream.of(Workload.MOVES, Workload.RECEIPTS, Workload.REQUESTS).flatMap(Deviation::of);
     }
 
     private static void runUntil(World world, long seed, long end) {

@@ -67,6 +67,12 @@ final class Network {
         }
     }
 
+    void toParker(ParkingLibrary library, Message.CallAnswer answer) {
+        if (copies() > 0) {
+            world.after(delay(), () -> library.answered(answer));
+        }
+    }
+
     void cut(int from, int to, long until) {
         cutUntil.merge(new Way(from, to), until, Math::max);
     }

@@ -32,9 +32,16 @@ record RoamingCall(
         }
     }
 
+    /** Only a {@link ParkingLibrary} sends these. */
+    sealed interface Parking extends InSession {}
+
     record Open(SlotId slot) implements Operation {}
 
     record Close(SessionHandle session) implements InSession {}
+
+    record Park(SessionHandle session) implements Parking {}
+
+    record Resume(SessionHandle session) implements Parking {}
 
     record LogIn(SessionHandle session) implements InSession {}
 

@@ -299,6 +299,7 @@ final class RoamingClient {
                 && switch (operation) {
                     case RoamingCall.Open _, RoamingCall.Create _, RoamingCall.Destroy _, RoamingCall.Find _ -> true;
                     case RoamingCall.Present _,
+                            RoamingCall.Parking _,
                             RoamingCall.Close _,
                             RoamingCall.LogIn _,
                             RoamingCall.LogOut _,

@@ -13,6 +13,8 @@ final class Tally {
     long exhausted;
     long pauses;
     long crashes;
+    long resumed;
+    long expired;
     long takeOvers;
     long searches;
     long departures;
@@ -31,6 +33,8 @@ final class Tally {
         exhausted += other.exhausted;
         pauses += other.pauses;
         crashes += other.crashes;
+        resumed += other.resumed;
+        expired += other.expired;
         takeOvers += other.takeOvers;
         searches += other.searches;
         departures += other.departures;
@@ -45,6 +49,7 @@ final class Tally {
                 + fenced + ", encryptions " + encryptions + ", refusals of exhausted keys " + exhausted + ", pauses "
                 + pauses + ", crashes " + crashes + ", sessions taken over " + takeOvers + ", searches " + searches
                 + ", receipts " + receipts + ", restored from receipts " + restored
+                + ", parked sessions resumed " + resumed + ", expired " + expired
                 + ", applications gone from a node " + departures;
     }
 }

@@ -60,6 +60,7 @@ final class World {
     private final List<Node> nodes = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
     private final List<RoamingClient> roamers = new ArrayList<>();
+    private final List<ParkingLibrary> parkers = new ArrayList<>();
     private final List<ObjectHandle> keys = new ArrayList<>();
     private long now;
     private long order;
@@ -76,6 +77,8 @@ final class World {
         RECEIPTS(List.of(TOKEN, IDLE_TOKEN)),
         /** Like {@link #KEYS}, and they also search at every node. */
         SEARCHES(List.of(TOKEN)),
+        /** They open a session for each request, and move. */
+        REQUESTS(List.of(TOKEN)),
         /** They work at one node at a time, and move. On the idle token they only have sessions, which they seldom use. */
         MOVES(List.of(TOKEN, IDLE_TOKEN));
 
@@ -105,6 +108,11 @@ final class World {
             case SEARCHES -> {
                 useKeys(seed);
                 clients.forEach(Client::searchRegularly);
+            }
+            case REQUESTS -> {
+                nodes.forEach(Node::start);
+                parkers.add(new ParkingLibrary(this, application(0)));
+                parkers.forEach(library -> new ParkingClient(this, library).start());
             }
             case MOVES, RECEIPTS -> {
                 for (int i = 0; i < 2; i++) {
@@ -300,6 +308,7 @@ final class World {
     }
 
     void tell(Message.CallAnswer answer) {
+        parkers.forEach(library -> network.toParker(library, answer));
         for (RoamingClient roamer : roamers) {
             answer.receipt().ifPresent(roamer::overhear);
             if (roamer.id().equals(answer.call().application())) {

@@ -111,6 +111,7 @@ final class TokenMachineTableTest {
         commands.put("OpenSession(ro)", new TokenCommand.OpenSession(mine, false, "node1"));
         commands.put("OpenSession(rw)", new TokenCommand.OpenSession(mine, true, "node1"));
         commands.put("CloseSession", new TokenCommand.CloseSession(mine, FIRST));
+        commands.put("CloseParkedSession", new TokenCommand.CloseParkedSession(FIRST, mine.request()));
         commands.put("CloseAllSessions", new TokenCommand.CloseAllSessions(mine));
         commands.put("FindResult", new TokenCommand.FindResult(mine));
         commands.put("Attach(same node)", new TokenCommand.Attach(APP, FIRST, "node1"));

@@ -101,6 +101,8 @@ public final class RequestContent {
                     Request.TokenInfo _,
                     Request.MechanismList _,
                     Request.SessionInfo _,
+                    Request.ParkSession _,
+                    Request.ResumeSession _,
                     Request.GetObjectSize _,
                     Request.GetAttributes _,
                     Request.FindObjects _,

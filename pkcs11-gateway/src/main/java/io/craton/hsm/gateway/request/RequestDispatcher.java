@@ -125,6 +125,8 @@ public final class RequestDispatcher {
             case Request.OpenSession r -> inSlot(r.slot(), slot -> slots.openSession(call, slot, r.readWrite()));
             case Request.CloseAllSessions r -> inSlot(r.slot(), slot -> slots.closeAllSessions(call, slot));
             case Request.CloseSession r -> inSession(r.session(), () -> sessions.close(call, r));
+            case Request.ParkSession r -> inSession(r.session(), () -> sessions.park(call, r));
+            case Request.ResumeSession r -> inSession(r.session(), () -> sessions.resume(call, r));
             case Request.SessionInfo r -> inSession(r.session(), () -> sessions.info(call, r));
             case Request.InitPin r -> inSession(r.session(), () -> sessions.initPin(call, r));
             case Request.SetPin r -> inSession(r.session(), () -> sessions.setPin(call, r));

@@ -30,6 +30,16 @@ final class SessionRequests {
                 .map(done -> new Reply.CloseSession());
     }
 
+    Outcome<Reply> park(Call call, Request.ParkSession request) {
+        return hsm.ask(call, new HsmRequest.ParkSession(new SessionHandle(request.session())))
+                .map(Reply.ParkSession::new);
+    }
+
+    Outcome<Reply> resume(Call call, Request.ResumeSession request) {
+        return hsm.ask(call, new HsmRequest.ResumeSession(new SessionHandle(request.session())))
+                .map(Reply.ResumeSession::new);
+    }
+
     Outcome<Reply> info(Call call, Request.SessionInfo request) {
         return hsm.ask(call, new HsmRequest.GetSession(new SessionHandle(request.session())))
                 .map(view -> new Reply.SessionInfo(view.slot().value(), state(view), flags(view), 0));

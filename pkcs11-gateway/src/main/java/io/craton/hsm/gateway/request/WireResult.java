@@ -86,6 +86,7 @@ public record WireResult(
                     Reply.MechanismList _ -> {}
             case Reply.InitToken _, Reply.InitPin _, Reply.SetPin _, Reply.Login _, Reply.Logout _ -> {}
             case Reply.OpenSession _, Reply.CloseSession _, Reply.CloseAllSessions _, Reply.SessionInfo _ -> {}
+            case Reply.ParkSession _, Reply.ResumeSession _ -> {}
             case Reply.CreateObject _, Reply.CopyObject _, Reply.DestroyObject _, Reply.GetObjectSize _ -> {}
             case Reply.SetAttributes _, Reply.FindObjects _, Reply.KeyFacts _ -> {}
             case Reply.GenerateKey _, Reply.GenerateKeyPair _, Reply.PasswordKey _ -> {}

@@ -309,7 +309,9 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
     public boolean hasNothingToForget(String id) {
         Head head = head(id);
         return head.forgotten()
-                || head.equals(Head.EMPTY) && get(Keys.upload(id)) == null && scan(Keys.snapshots(id)).isEmpty();
+                || head.equals(Head.EMPTY)
+                        && get(Keys.upload(id)) == null
+                        && scan(Keys.snapshots(id)).isEmpty();
     }
 
     /**

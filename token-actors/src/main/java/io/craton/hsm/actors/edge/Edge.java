@@ -42,6 +42,7 @@ public final class Edge implements AutoCloseable {
     private final ReplicaObjects replica;
     private final Cancellable sweeper;
     private final SessionService sessions;
+    private final SessionParking parking;
     private final HsmService service;
     private final OperationMeter meter;
     private final ResealingService sealing;
@@ -52,6 +53,7 @@ public final class Edge implements AutoCloseable {
             ReplicaObjects replica,
             Cancellable sweeper,
             SessionService sessions,
+            SessionParking parking,
             HsmService service,
             OperationMeter meter,
             ResealingService sealing) {
@@ -60,6 +62,7 @@ public final class Edge implements AutoCloseable {
         this.replica = replica;
         this.sweeper = sweeper;
         this.sessions = sessions;
+        this.parking = parking;
         this.service = service;
         this.meter = meter;
         this.sealing = sealing;
@@ -100,6 +103,7 @@ public final class Edge implements AutoCloseable {
                 system::keyPolicy,
                 system.settings().minPinBytes(),
                 level);
+        SessionParking parking = new SessionParking(client, residencies, level);
         ReplicaObjects replica = new ReplicaObjects(consensus, minority, kept);
         Cancellable sweeper = Adapter.toClassic(system.system())
                 .scheduler()
@@ -126,6 +130,7 @@ public final class Edge implements AutoCloseable {
                 clusterKey,
                 registry,
                 sessions,
+                parking,
                 new ObjectService(registry, sessions, access, crypto),
                 new ObjectFinder(
                         new TokenSearch(client, consensus.self(), level), registry, sessions, replica, builtIn),
@@ -144,6 +149,7 @@ public final class Edge implements AutoCloseable {
                 replica,
                 sweeper,
                 sessions,
+                parking,
                 service,
                 meter,
                 new ResealingService(consensus, client, registry, clusterKey, slots));
@@ -177,6 +183,7 @@ public final class Edge implements AutoCloseable {
     /** Commits the changes of sessions, wipes all keys and releases all leases. */
     @Override
     public void close() {
+        parking.close();
         residencies.close();
         sweeper.cancel();
         replica.close();

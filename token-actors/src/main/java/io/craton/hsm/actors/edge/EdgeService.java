@@ -38,6 +38,7 @@ final class EdgeService implements HsmService {
     private final ClusterKey clusterKey;
     private final SessionRegistry registry;
     private final SessionService sessions;
+    private final SessionParking parking;
     private final ObjectService objects;
     private final ObjectFinder finder;
     private final ObjectFactory factory;
@@ -55,6 +56,7 @@ final class EdgeService implements HsmService {
             ClusterKey clusterKey,
             SessionRegistry registry,
             SessionService sessions,
+            SessionParking parking,
             ObjectService objects,
             ObjectFinder finder,
             ObjectFactory factory,
@@ -70,6 +72,7 @@ final class EdgeService implements HsmService {
         this.clusterKey = clusterKey;
         this.registry = registry;
         this.sessions = sessions;
+        this.parking = parking;
         this.objects = objects;
         this.finder = finder;
         this.factory = factory;
@@ -156,6 +159,8 @@ final class EdgeService implements HsmService {
 
             case HsmRequest.OpenSession r -> sessions.open(call, r.slot(), r.readWrite());
             case HsmRequest.CloseSession r -> sessions.close(call, r.session());
+            case HsmRequest.ParkSession r -> Outcome.done(parking.park(call, r.session()));
+            case HsmRequest.ResumeSession r -> Outcome.done(parking.resume(call, r.session()));
             case HsmRequest.CloseAllSessions r -> sessions.closeAll(call, r.slot());
             case HsmRequest.GetSession r -> sessions.info(call, r.session());
             case HsmRequest.Login r -> sessions.login(call, r.session(), r.role(), r.pin());

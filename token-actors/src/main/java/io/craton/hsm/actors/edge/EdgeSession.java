@@ -56,6 +56,7 @@ final class EdgeSession implements SessionChanges.Owner {
     private volatile boolean isOwner;
     private volatile SessionState state;
     private volatile boolean open = true;
+    private volatile boolean changedByOthers;
 
     /** @param takeOverBy this node's name if the session has a journal; empty if it was just opened */
     EdgeSession(
@@ -119,6 +120,23 @@ final class EdgeSession implements SessionChanges.Owner {
 
     SessionChanges changes() {
         return changes;
+    }
+
+    /**
+     * Call before another session destroys one of the objects. That call can run while this session is closed, and a
+     * crash can undo it until its receipt has arrived.
+     */
+    void markChangedByOthers() {
+        changedByOthers = true;
+    }
+
+    boolean wasChangedByOthers() {
+        return changedByOthers;
+    }
+
+    /** Whether the copy is loaded and running, and has no multi-part operation and no change in progress. */
+    boolean isIdle() {
+        return open && operations.isEmpty() && changes.isIdle();
     }
 
     /** Completes when the actor has recovered the session's objects. */

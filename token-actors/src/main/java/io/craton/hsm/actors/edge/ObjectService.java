@@ -119,6 +119,14 @@ final class ObjectService {
         if (!allowed.isDone() && !perhapsDestroyed) {
             return allowed;
         }
+        if (allowed.isDone()
+                && handle.isSessionObject()
+                && !handle.owner(session.slot()).equals(session)) {
+            EdgeSession owner = registry.residencies().session(handle.owner(session.slot()));
+            if (owner != null) {
+                owner.markChangedByOthers();
+            }
+        }
         return handle.isSessionObject()
                 ? inOwner(call, session, handle, new SessionCommand.DestroyObject(sessions.request(call), handle))
                 : tokenChange(call, session, new TokenCommand.DestroyObject(sessions.cause(call), session, handle));

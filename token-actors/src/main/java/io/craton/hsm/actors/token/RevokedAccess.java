@@ -25,6 +25,7 @@ final class RevokedAccess {
                     TokenCommand.ChangeObject _,
                     TokenCommand.LogOut _,
                     TokenCommand.CloseSession _,
+                    TokenCommand.CloseParkedSession _,
                     TokenCommand.CloseAllSessions _,
                     TokenCommand.EvictApplication _,
                     TokenCommand.EvictSession _,

@@ -181,6 +181,7 @@ public final class MessageRegistry {
             new Entry(441, TokenCommand.EvictSession.class),
             new Entry(442, TokenCommand.UnlockPin.class),
             new Entry(443, TokenCommand.BlankToken.class),
+            new Entry(444, TokenCommand.CloseParkedSession.class),
             new Entry(450, TokenReply.Described.class),
             new Entry(451, TokenReply.Applications.class),
             new Entry(452, TokenReply.Sessions.class),

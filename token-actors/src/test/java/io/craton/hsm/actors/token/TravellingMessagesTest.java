@@ -238,6 +238,7 @@ class TravellingMessagesTest {
                 new TokenCommand.End(APPLICATION, "n2/0011"),
                 new TokenCommand.EvictApplication(APPLICATION, CAUSE.request()),
                 new TokenCommand.EvictSession(SESSION, CAUSE.request()),
+                new TokenCommand.CloseParkedSession(SESSION, CAUSE.request()),
                 new TokenCommand.UnlockPin(Role.SECURITY_OFFICER, CAUSE.request()),
                 new TokenCommand.BlankToken("00ff", CAUSE.request()),
                 new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object)),

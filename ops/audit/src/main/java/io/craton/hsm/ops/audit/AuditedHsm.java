@@ -69,6 +69,8 @@ public final class AuditedHsm extends ForwardingHsm {
                     HsmRequest.GetToken _,
                     HsmRequest.OpenSession _,
                     HsmRequest.CloseSession _,
+                    HsmRequest.ParkSession _,
+                    HsmRequest.ResumeSession _,
                     HsmRequest.CloseAllSessions _,
                     HsmRequest.GetSession _,
                     HsmRequest.GetPublicAttributes _,

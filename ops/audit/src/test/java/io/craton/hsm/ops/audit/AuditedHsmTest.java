@@ -60,6 +60,8 @@ class AuditedHsmTest {
             HsmRequest.GetToken.class,
             HsmRequest.OpenSession.class,
             HsmRequest.CloseSession.class,
+            HsmRequest.ParkSession.class,
+            HsmRequest.ResumeSession.class,
             HsmRequest.CloseAllSessions.class,
             HsmRequest.GetSession.class,
             HsmRequest.GetAttributes.class,

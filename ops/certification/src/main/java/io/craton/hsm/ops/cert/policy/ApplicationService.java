@@ -46,6 +46,9 @@ enum ApplicationService {
             "applicationEnded",
             "OpenSession",
             "CloseSession",
+            "ParkSession",
+            "ResumeSession",
+            "PresentReceipts",
             "CloseAllSessions",
             "GetSession"),
     LOG_IN(
