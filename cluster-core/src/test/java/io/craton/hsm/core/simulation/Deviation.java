@@ -51,23 +51,23 @@ enum Deviation {
     /** The leader grants a search lease without confirming its leadership. */
     SEARCH_LEASE_WITHOUT_CONFIRMATION(Workload.SEARCHES, 1),
     /** The holder counts its search lease from the answer. */
-    SEARCH_LEASE_COUNTED_FROM_THE_REPLY(Workload.SEARCHES, 2),
+    SEARCH_LEASE_COUNTED_FROM_THE_REPLY(Workload.SEARCHES, 12),
     /** The leader grants search leases while it writes a change. */
-    SEARCH_LEASE_DURING_A_WRITE(Workload.SEARCHES, 1),
+    SEARCH_LEASE_DURING_A_WRITE(Workload.SEARCHES, 9),
     /** A restarted token grants search leases although the last write of its predecessor may still be committed. */
-    SEARCH_LEASE_AFTER_A_FAILED_WRITE(Workload.SEARCHES, 13),
+    SEARCH_LEASE_AFTER_A_FAILED_WRITE(Workload.SEARCHES, 14),
     /** A new leader changes objects while the search leases of its predecessor are valid. */
-    EARLIER_SEARCH_LEASES_IGNORED(Workload.SEARCHES, 13),
+    EARLIER_SEARCH_LEASES_IGNORED(Workload.SEARCHES, 45),
     /** A change is written as soon as its invalidations are sent. */
     WRITTEN_BEFORE_INVALIDATED(Workload.SEARCHES, 2),
     /** A result is cached although its invalidation has overtaken it. */
     OVERTAKEN_RESULT_CACHED(Workload.SEARCHES, 2),
     /** A result that came without a leadership check is returned although no lease covers it. */
-    UNCONFIRMED_RESULT_USED_WITHOUT_A_LEASE(Workload.SEARCHES, 1),
+    UNCONFIRMED_RESULT_USED_WITHOUT_A_LEASE(Workload.SEARCHES, 27),
     /** As with key leases, a creation notifies no node. */
     CREATION_INVALIDATES_NOTHING(Workload.SEARCHES, 1),
     /** As with key leases, a login waits for no node. */
-    LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 1),
+    LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 3),
 
     /** A node parks a session that still has objects. */
     PARKED_WITH_OBJECTS(Workload.REQUESTS, 1),
