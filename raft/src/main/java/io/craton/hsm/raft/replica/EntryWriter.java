@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -55,7 +56,14 @@ public final class EntryWriter implements AutoCloseable {
 
     private record Waiting(byte[] op, CompletableFuture<Done> result) {}
 
+    /** An entry that was submitted and has no result yet. */
+    private record InFlight(List<Waiting> batch, CompletableFuture<Committed> result, long sinceNanos) {}
+
+    /** An entry to send, or to give up on. */
+    private record Due(InFlight entry, boolean overdue) {}
+
     private final Submitter submitter;
+    private final Duration deadline;
     private final Thread thread;
     private final Lock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -63,8 +71,10 @@ public final class EntryWriter implements AutoCloseable {
     /** Guarded by the lock, like the non-volatile fields below. */
     private final Queue<Waiting> queue = new ArrayDeque<>();
 
+    /** Oldest first. */
+    private final Queue<InFlight> inFlight = new ArrayDeque<>();
+
     private long waitingBytes;
-    private int entriesInFlight;
     private int answered;
     private long answeredNanos = System.nanoTime();
     private boolean closed;
@@ -72,6 +82,11 @@ public final class EntryWriter implements AutoCloseable {
     private volatile long lastEntryNanos = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
 
     EntryWriter(String name, Submitter submitter) {
+        this(name, submitter, ENTRY_DEADLINE);
+    }
+
+    EntryWriter(String name, Submitter submitter, Duration deadline) {
+        this.deadline = deadline;
         this.submitter = submitter;
         this.thread = Thread.ofPlatform().daemon().name(name).start(this::run);
     }
@@ -90,7 +105,7 @@ public final class EntryWriter implements AutoCloseable {
             Waiting waiting = new Waiting(op, new CompletableFuture<>());
             queue.add(waiting);
             waitingBytes += op.length;
-            if (queue.size() == 1 || mayBegin()) {
+            if (queue.size() == 1 && inFlight.isEmpty() || mayBegin()) {
                 changed.signal();
             }
             return waiting.result();
@@ -107,41 +122,70 @@ public final class EntryWriter implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                send(nextBatch());
+                Due next = nextEntry();
+                if (next.overdue()) {
+                    next.entry().result().completeExceptionally(new TimeoutException());
+                } else {
+                    send(next.entry());
+                }
             }
         } catch (InterruptedException e) {
             LOG.debug("{} stopped", Thread.currentThread().getName());
         }
     }
 
-    /** Waits until an entry may be sent, and takes its operations from the queue. */
-    private List<Waiting> nextBatch() throws InterruptedException {
+    /**
+     * Waits until an entry may be sent or is overdue. This thread watches the deadlines itself, because a timer would
+     * be woken twice for each entry.
+     */
+    private Due nextEntry() throws InterruptedException {
         lock.lockInterruptibly();
         try {
             while (!mayBegin()) {
-                if (queue.isEmpty() || entriesInFlight > 0) {
-                    changed.await();
+                InFlight oldest = inFlight.peek();
+                if (oldest == null) {
+                    awaitOperations();
+                } else if (remainingNanos(oldest) > 0) {
+                    var _ = changed.awaitNanos(remainingNanos(oldest));
                 } else {
-                    changed.awaitNanos(lingerNanos());
+                    inFlight.remove();
+                    return new Due(oldest, true);
                 }
             }
-            List<Waiting> batch = new ArrayList<>();
-            int bytes = JournalCodec.HEADER_BYTES;
-            for (Waiting next = queue.peek(); next != null && fits(next, batch, bytes); next = queue.peek()) {
-                batch.add(queue.remove());
-                bytes += next.op().length;
-                waitingBytes -= next.op().length;
-            }
-            entriesInFlight++;
-            return batch;
+            InFlight entry = new InFlight(takeBatch(), new CompletableFuture<>(), System.nanoTime());
+            inFlight.add(entry);
+            return new Due(entry, false);
         } finally {
             lock.unlock();
         }
     }
 
+    private void awaitOperations() throws InterruptedException {
+        if (queue.isEmpty()) {
+            changed.await();
+        } else {
+            var _ = changed.awaitNanos(lingerNanos());
+        }
+    }
+
+    private long remainingNanos(InFlight entry) {
+        return deadline.toNanos() - (System.nanoTime() - entry.sinceNanos());
+    }
+
+    private List<Waiting> takeBatch() {
+        List<Waiting> batch = new ArrayList<>();
+        int bytes = JournalCodec.HEADER_BYTES;
+        for (Waiting next = queue.peek(); next != null && fits(next, batch, bytes); next = queue.peek()) {
+            batch.add(queue.remove());
+            bytes += next.op().length;
+            waitingBytes -= next.op().length;
+        }
+        return batch;
+    }
+
     private boolean mayBegin() {
-        if (entriesInFlight > 0) {
-            return entriesInFlight < IN_FLIGHT && fillsAnEntry();
+        if (!inFlight.isEmpty()) {
+            return inFlight.size() < IN_FLIGHT && fillsAnEntry();
         }
         return !queue.isEmpty() && (queue.size() >= answered || lingerNanos() <= 0);
     }
@@ -161,36 +205,39 @@ public final class EntryWriter implements AutoCloseable {
                 || batch.size() < JournalCodec.MAX_OPS && bytes + next.op().length <= JournalCodec.MAX_ENTRY_BYTES;
     }
 
-    private void ended(List<Waiting> batch) {
+    private void ended(InFlight entry) {
         lock.lock();
         try {
-            entriesInFlight--;
-            answered = batch.size();
+            inFlight.removeIf(other -> other.result() == entry.result());
+            answered = entry.batch().size();
             answeredNanos = System.nanoTime();
-            changed.signal();
+            if (!queue.isEmpty()) {
+                changed.signal();
+            }
         } finally {
             lock.unlock();
         }
     }
 
-    private void send(List<Waiting> batch) {
-        lastEntryNanos = System.nanoTime();
-        CompletableFuture<Committed> committed;
-        try {
-            committed = submitter.submit(
-                    JournalCodec.entry(batch.stream().map(Waiting::op).toList()));
-        } catch (RuntimeException e) {
-            committed = CompletableFuture.failedFuture(e);
-        }
-        CompletableFuture<Committed> bounded =
-                committed.copy().orTimeout(ENTRY_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
-        var _ = bounded.whenComplete((entry, failure) -> {
+    private void send(InFlight entry) {
+        lastEntryNanos = entry.sinceNanos();
+        var _ = entry.result().whenComplete((committed, failure) -> {
             try {
-                complete(batch, entry, failure);
+                complete(entry.batch(), committed, failure);
             } finally {
-                ended(batch);
+                ended(entry);
             }
         });
+        try {
+            var _ = submitter
+                    .submit(JournalCodec.entry(
+                            entry.batch().stream().map(Waiting::op).toList()))
+                    .handle((committed, failure) -> failure == null
+                            ? entry.result().complete(committed)
+                            : entry.result().completeExceptionally(failure));
+        } catch (RuntimeException e) {
+            entry.result().completeExceptionally(e);
+        }
     }
 
     private static void complete(List<Waiting> batch, @Nullable Committed entry, @Nullable Throwable failure) {
@@ -221,7 +268,7 @@ public final class EntryWriter implements AutoCloseable {
         return new JournalException.Unavailable("this node is shutting down");
     }
 
-    /** Fails the queued operations. Entries in flight are not cancelled. */
+    /** Fails the queued operations. Entries in flight are not cancelled, and keep their deadline. */
     @Override
     public void close() {
         List<Waiting> left;
@@ -229,6 +276,9 @@ public final class EntryWriter implements AutoCloseable {
         try {
             closed = true;
             left = List.copyOf(queue);
+            for (InFlight entry : inFlight) {
+                var _ = entry.result().orTimeout(Math.max(0, remainingNanos(entry)), TimeUnit.NANOSECONDS);
+            }
             queue.clear();
             waitingBytes = 0;
         } finally {

@@ -125,6 +125,14 @@ final class NodeTransport implements RpcType {
                     Math.max(heartbeatMillis - unanswered, heartbeatMillis / 2 - unsent));
         }
 
+        /** Ratis also calls this for every reply and every new commit index, although neither is a reason to send. */
+        @Override
+        public void notifyLogAppender() {
+            if (!isRunning() || shouldSendAppendEntries()) {
+                super.notifyLogAppender();
+            }
+        }
+
         @Override
         public GrpcServicesImpl getServerRpc() {
             return services;

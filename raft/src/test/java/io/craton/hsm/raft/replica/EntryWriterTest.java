@@ -100,6 +100,20 @@ class EntryWriterTest {
     }
 
     @Test
+    void givesUpOnAnEntryAtItsDeadlineAndSendsTheNext() throws InterruptedException {
+        try (EntryWriter impatient = new EntryWriter("test", this::append, Duration.ofMillis(50))) {
+            CompletableFuture<Done> lost = impatient.write(OP);
+            next();
+            var _ = impatient.write(OP);
+            assertThat(lost)
+                    .failsWithin(PATIENCE)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(JournalException.Unavailable.class);
+            assertThat(next().operations()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void failsWhatWaitsWhenItIsClosed() throws InterruptedException {
         alone();
         CompletableFuture<Done> waiting = write(1).getFirst();

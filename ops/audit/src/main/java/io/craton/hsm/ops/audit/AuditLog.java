@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -163,8 +165,28 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             return false;
         }
         hurry();
-        return written.completeOnTimeout(false, diskTimeout.toNanos(), TimeUnit.NANOSECONDS)
-                .join();
+        return awaitWritten(written);
+    }
+
+    /** Waits on the calling thread, because a timer would be woken twice for each record. Ignores interrupts. */
+    private boolean awaitWritten(CompletableFuture<Boolean> written) {
+        long deadline = System.nanoTime() + diskTimeout.toNanos();
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return written.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                } catch (ExecutionException | TimeoutException e) {
+                    return false;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     @Override
