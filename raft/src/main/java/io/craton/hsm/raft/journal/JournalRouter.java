@@ -206,10 +206,12 @@ public final class JournalRouter implements Extension {
         return writeAnyOutcome(persistenceId, new JournalOp.Barrier(JournalOp.ANY_TERM))
                 .thenCompose(done -> {
                     Failures.check(replica.group(), done.outcome());
-                    return replica.machine()
-                            .applied(done.logIndex())
-                            .copy()
-                            .orTimeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
+                    CompletableFuture<Void> applied = replica.machine().applied(done.logIndex());
+                    if (!applied.isDone()) {
+                        // A follower learns of a commit only from the next entry or heartbeat, up to 150 ms later.
+                        var _ = writeAnyOutcome(persistenceId, new JournalOp.Barrier(JournalOp.ANY_TERM));
+                    }
+                    return applied.copy().orTimeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
                 })
                 .exceptionallyCompose(e -> CompletableFuture.failedFuture(Failures.journal(e)));
     }
