@@ -42,6 +42,9 @@ public enum Feature {
     CACHED_SEARCHES(5),
     /** Nodes keep closed sessions for reuse, and close them later with a command of their own. */
     PARKED_SESSIONS(5),
+
+    /** Session keys encrypt with AES-GCM from a reservation that counts for all keys. Older leaders would not count it. */
+    SHARED_ENCRYPTION_BLOCKS(5),
     /** Changes of session objects are answered with a receipt before they are committed. */
     SESSION_RECEIPTS(5);
 

@@ -56,5 +56,8 @@ public final class TokenLimits {
     /** Maximum number of keys with an individual encryption count. */
     public static final int MAX_COUNTED_KEYS = 65_536;
 
+    /** Maximum number of exhausted keys that a shared block can exclude. A token with more has no shared blocks. */
+    static final int MAX_EXHAUSTED_KEYS = 4_096;
+
     private TokenLimits() {}
 }

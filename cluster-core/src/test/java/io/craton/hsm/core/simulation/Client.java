@@ -59,7 +59,7 @@ final class Client {
 
     /** Encrypts with a few keys on any node. */
     void encryptRegularly() {
-        Octets key = Octets.ofHex("%032x".formatted(world.pick(3)));
+        Octets key = Octets.ofHex("%02x".formatted(1 + world.pick(3)).repeat(16));
         int times = (int) world.between(1, 200);
         world.network().fromClient(world.anyNode().index(), new Message.Encrypt(key, times));
         world.after(world.between(50 * World.MILLI, 500 * World.MILLI), this::encryptRegularly);

@@ -45,6 +45,8 @@ enum Deviation {
     ACKNOWLEDGED_BEFORE_SYNC(70),
     /** A node uses a reservation of encryptions before it is committed. */
     RESERVED_BEFORE_COMMITTED(91),
+    /** A node uses a shared block of encryptions for a key that the block excludes. */
+    EXHAUSTED_KEY_USES_SHARED_BLOCK(19),
     /** A PIN is checked before the attempt is recorded. */
     PIN_CHECKED_BEFORE_COUNTED(1),
 

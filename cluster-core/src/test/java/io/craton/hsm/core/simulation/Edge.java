@@ -88,6 +88,7 @@ final class Edge {
             case Message.Revoke it -> revoked(it);
             case Message.Settled(long stamp) -> settledStamp = Math.max(settledStamp, stamp);
             case Message.Reserved it -> encryptions.reserved(it);
+            case Message.ReservedForAnyKey it -> encryptions.reserved(it);
             case Message.Encrypt it -> encryptions.encrypt(it);
             case Message.ForSearchHolder it -> searches.receive(it);
             case Message.Sign it -> begin(new Operation(new Use(it.application(), it.key()), MAX_ATTEMPTS));

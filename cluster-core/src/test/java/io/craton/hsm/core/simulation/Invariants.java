@@ -36,6 +36,8 @@ final class Invariants {
     private final Map<Object, Long> acknowledged = new HashMap<>();
     private final Map<Object, Long> shown = new HashMap<>();
     private final Map<Octets, Set<Long>> encryptions = new HashMap<>();
+    private final Map<Octets, Long> highestEncryptions = new HashMap<>();
+    private final Map<Octets, Long> sharedEncryptions = new HashMap<>();
     private final Set<ApplicationId> ended = new HashSet<>();
     private final Set<ObjectInSlot> removed = new HashSet<>();
     private final Map<ObjectInSlot, RequestId> creators = new HashMap<>();
@@ -233,10 +235,24 @@ final class Invariants {
     /** A node performs what it believes is AES-GCM encryption {@code number} (0-based). */
     void encrypted(Octets key, long number) {
         tally.encryptions++;
-        require(number < World.ENCRYPTIONS, "a key encrypted more often than it may");
+        highestEncryptions.merge(key, number + 1, Math::max);
         require(
                 encryptions.computeIfAbsent(key, _ -> new HashSet<>()).add(number),
                 "two encryptions under one key counted as one");
+        requireWithinLimit(key);
+    }
+
+    void encryptedFromSharedBlock(Octets key) {
+        tally.encryptions++;
+        sharedEncryptions.merge(key, 1L, Long::sum);
+        requireWithinLimit(key);
+    }
+
+    /** Other nodes may have used all lower numbers, so the highest one counts. */
+    private void requireWithinLimit(Octets key) {
+        require(
+                highestEncryptions.getOrDefault(key, 0L) + sharedEncryptions.getOrDefault(key, 0L) <= World.ENCRYPTIONS,
+                "a key encrypted more often than it may");
     }
 
     static void require(boolean holds, String otherwise) {

@@ -64,6 +64,8 @@ sealed interface Message {
 
     record Reserved(long ask, long first, long count) implements ForEdge {}
 
+    record ReservedForAnyKey(long ask, long count, List<Octets> exhausted) implements ForEdge {}
+
     record Confirm(int node, long stamp, long settledStamp) implements ForToken {}
 
     record Settled(long stamp) implements ForEdge {}

@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
@@ -178,8 +179,16 @@ final class TokenCopy {
     }
 
     private void reserved(Message.Reserve it, List<TokenEvent> events) {
-        if (events.getFirst() instanceof TokenEvent.EncryptionsReserved(Octets _, long first, long count)) {
-            node.send(it.node(), new Message.Reserved(it.ask(), first, count));
+        TokenEvent.EncryptionsReserved block = (TokenEvent.EncryptionsReserved) events.getFirst();
+        if (it.key().equals(EncryptionLedger.ANY_KEY)) {
+            chronicle
+                    .state()
+                    .encryptions()
+                    .exhaustedKeys(World.ENCRYPTIONS)
+                    .ifPresent(exhausted ->
+                            node.send(it.node(), new Message.ReservedForAnyKey(it.ask(), block.count(), exhausted)));
+        } else {
+            node.send(it.node(), new Message.Reserved(it.ask(), block.first(), block.count()));
         }
     }
 

@@ -73,6 +73,50 @@ final class EncryptionLedgerTest {
                 .isEqualTo(TokenLimits.MAX_ENCRYPTION_BLOCK);
     }
 
+    private static TokenState withSharedBlock(TokenState state, long limit) {
+        return TokenMachine.evolve(state, reserved(reserve(state, EncryptionLedger.ANY_KEY, limit)));
+    }
+
+    @Test
+    void chargesSharedBlocksToEveryKeyUpToASixteenthOfTheLimit() {
+        long limit = 16_000;
+        TokenState state = new TokenBuilder().state();
+        for (int i = 0; i < 4; i++) {
+            state = withSharedBlock(state, limit);
+        }
+
+        assertThat(reserve(state, EncryptionLedger.ANY_KEY, limit)).isEqualTo(Decision.refused(Fault.KEY_EXHAUSTED));
+        while (!state.encryptions().isExhausted(KEY, limit)) {
+            state = TokenMachine.evolve(state, reserved(reserve(state, KEY, limit)));
+        }
+        assertThat(state.encryptions().usedBy(KEY)).isEqualTo(15_000);
+        assertThat(reserve(state, KEY, limit)).isEqualTo(Decision.refused(Fault.KEY_EXHAUSTED));
+    }
+
+    @Test
+    void excludesKeysThatASharedBlockWouldTakeOverTheLimit() {
+        EncryptionLedger ledger = EncryptionLedger.EMPTY
+                .with(KEY, 9_900, 10)
+                .with(key(2), 9_000, 10)
+                .with(EncryptionLedger.ANY_KEY, 256, 10);
+
+        assertThat(ledger.exhaustedKeys(10_000)).contains(List.of(KEY));
+    }
+
+    @Test
+    void hasNoSharedBlockIfExhaustedKeysAreUnknownOrTooMany() {
+        assertThat(new EncryptionLedger(EncryptionLedger.EMPTY.used(), 10_000).exhaustedKeys(10_000))
+                .isEmpty();
+
+        EncryptionLedger ledger = EncryptionLedger.EMPTY;
+        for (int i = 1; i <= TokenLimits.MAX_EXHAUSTED_KEYS; i++) {
+            ledger = ledger.with(key(i), 10_000, TokenLimits.MAX_COUNTED_KEYS);
+        }
+        assertThat(ledger.exhaustedKeys(10_000)).isPresent();
+        assertThat(ledger.with(key(-1), 10_000, TokenLimits.MAX_COUNTED_KEYS).exhaustedKeys(10_000))
+                .isEmpty();
+    }
+
     @Test
     void neverUndercountsKeyUsesWithManyKeys() {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(7);

@@ -31,6 +31,7 @@ final class EdgeObject implements AutoCloseable {
     private final boolean needsPinPerUse;
     private @Nullable Outcome<UsableKey> loaded;
     private volatile @Nullable EncryptionAllowance allowance;
+    private volatile @Nullable Octets fingerprint;
     private volatile boolean live = true;
 
     EdgeObject(SlotId slot, Octets uid, Attributes attributes, Optional<Octets> sealedMaterial, Sealer sealer) {
@@ -100,10 +101,24 @@ final class EdgeObject implements AutoCloseable {
     EncryptionAllowance allowance(Function<Octets, EncryptionAllowance> byFingerprint) {
         EncryptionAllowance known = allowance;
         if (known == null) {
-            try (Secret value = material().orElseThrow()) {
-                known = byFingerprint.apply(KeyFingerprint.of(value));
-            }
+            known = byFingerprint.apply(fingerprint());
             allowance = known;
+        }
+        return known;
+    }
+
+    boolean hasAllowance() {
+        return allowance != null;
+    }
+
+    /** The fingerprint of a secret key's value. */
+    Octets fingerprint() {
+        Octets known = fingerprint;
+        if (known == null) {
+            try (Secret value = material().orElseThrow()) {
+                known = KeyFingerprint.of(value);
+            }
+            fingerprint = known;
         }
         return known;
     }

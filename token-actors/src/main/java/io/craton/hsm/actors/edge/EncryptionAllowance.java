@@ -18,6 +18,7 @@ final class EncryptionAllowance {
     /** The level at which to request more. */
     private volatile long low;
 
+    private volatile boolean answered;
     private volatile boolean exhausted;
 
     /** The latest request. Guarded by this. */
@@ -41,6 +42,11 @@ final class EncryptionAllowance {
         return true;
     }
 
+    /** Whether the token has granted a block or refused one permanently. */
+    boolean isAnswered() {
+        return answered;
+    }
+
     /** Whether the key's budget is permanently used up. */
     boolean isExhausted() {
         return exhausted;
@@ -58,9 +64,11 @@ final class EncryptionAllowance {
         if (reply instanceof TokenReply.Reserved(long count)) {
             low = count / 2;
             left.addAndGet(count);
+            answered = true;
         } else if (reply.equals(new TokenReply.Refusal(Fault.KEY_EXHAUSTED))) {
             low = 0;
             exhausted = true;
+            answered = true;
         }
         return reply;
     }

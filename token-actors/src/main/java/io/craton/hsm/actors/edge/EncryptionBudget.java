@@ -11,18 +11,21 @@ import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.token.EncryptionLedger;
+import io.craton.hsm.core.token.SharedBlock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
  * Enforces the limit on AES-GCM encryptions per key (SP 800-38D, section 8.3) across all nodes. The token hands out
  * encryptions in blocks. Every attempt counts, regardless of who chose the IV. The rest of a block is lost when the
- * node stops. Thread-safe.
+ * node stops. Session keys start on a {@link SharedBlock}, so that short-lived keys need no reservation. Thread-safe.
  */
 final class EncryptionBudget {
     /** Maximum number of keys whose blocks are kept. The least recently loaded key is evicted first. */
@@ -53,6 +56,7 @@ final class EncryptionBudget {
     private final TokenClient tokens;
     private final Supplier<ClusterLevel> level;
     private final Allowances allowances = new Allowances();
+    private final Map<SlotId, SharedAllowance> shared = new ConcurrentHashMap<>();
 
     EncryptionBudget(TokenClient tokens, Supplier<ClusterLevel> level) {
         this.tokens = tokens;
@@ -68,8 +72,38 @@ final class EncryptionBudget {
                 || !Feature.ENCRYPTION_BUDGET.isIn(level.get())) {
             return Outcome.OK;
         }
+        if (mayShare(key) && takeShared(new CountedKey(slot, key.fingerprint()))) {
+            return Outcome.OK;
+        }
         EncryptionAllowance allowance = key.allowance(fingerprint -> allowance(new CountedKey(slot, fingerprint)));
         return allowance.take() ? Outcome.OK : await(call, allowance);
+    }
+
+    private boolean mayShare(EdgeObject key) {
+        return !key.hasAllowance()
+                && !key.attributes().flag(AttributeType.TOKEN)
+                && Feature.SHARED_ENCRYPTION_BLOCKS.isIn(level.get());
+    }
+
+    /** Returns false if the key's own allowance decides. */
+    private boolean takeShared(CountedKey key) {
+        EncryptionAllowance own;
+        synchronized (allowances) {
+            own = allowances.get(key);
+        }
+        if (own != null && own.isAnswered()) {
+            return false;
+        }
+        SharedBlock.Grant grant =
+                shared.computeIfAbsent(key.slot(), this::sharedAllowance).take(key.fingerprint());
+        if (grant == SharedBlock.Grant.RUNNING_LOW && own == null) {
+            var _ = allowance(key).more();
+        }
+        return grant != SharedBlock.Grant.DENIED;
+    }
+
+    private SharedAllowance sharedAllowance(SlotId slot) {
+        return new SharedAllowance(() -> reserve(new CountedKey(slot, EncryptionLedger.ANY_KEY)));
     }
 
     private EncryptionAllowance allowance(CountedKey key) {

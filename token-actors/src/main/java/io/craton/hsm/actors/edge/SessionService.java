@@ -341,6 +341,7 @@ final class SessionService {
                     TokenReply.Renewed _,
                     TokenReply.SealedAgain _,
                     TokenReply.Reserved _,
+                    TokenReply.ReservedForAnyKey _,
                     TokenReply.Described _,
                     TokenReply.Applications _,
                     TokenReply.Sessions _,

@@ -14,6 +14,7 @@ import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
@@ -124,13 +125,24 @@ final class TokenReader {
                 .orElseGet(() -> new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID));
     }
 
-    /** The reply to a reservation of encryptions. Logs a warning when a key's last block is handed out. */
+    /**
+     * The reply to a reservation of encryptions. Logs a warning when a key's last block is handed out.
+     *
+     * @param state includes the reservation
+     */
     TokenReply reserved(TokenState state, Decision<TokenEvent> decision) {
         return switch (decision) {
             case Decision.Refused<TokenEvent>(Fault fault) -> new TokenReply.Refusal(fault);
             case Decision.Accepted<TokenEvent>(List<TokenEvent> events, var _)
+            when events.getFirst() instanceof TokenEvent.EncryptionsReserved it
+                    && it.key().equals(EncryptionLedger.ANY_KEY) ->
+                state.encryptions()
+                        .exhaustedKeys(TokenLimits.MAX_ENCRYPTIONS)
+                        .<TokenReply>map(exhausted -> new TokenReply.ReservedForAnyKey(it.count(), exhausted))
+                        .orElseGet(() -> new TokenReply.Refusal(Fault.KEY_EXHAUSTED));
+            case Decision.Accepted<TokenEvent>(List<TokenEvent> events, var _)
             when events.getFirst() instanceof TokenEvent.EncryptionsReserved it -> {
-                if (it.first() + it.count() == TokenLimits.MAX_ENCRYPTIONS) {
+                if (state.encryptions().isExhausted(it.key(), TokenLimits.MAX_ENCRYPTIONS)) {
                     LOG.warn(
                             "slot {}: a key is about to reach its limit of AES-GCM encryptions",
                             state.slot().value());

@@ -80,6 +80,12 @@ public sealed interface TokenReply extends ClusterMessage {
     /** @param count the number of AES-GCM encryptions granted to the node */
     record Reserved(long count) implements TokenReply {}
 
+    /**
+     * @param count the number of AES-GCM encryptions granted to the node for each key
+     * @param exhausted the fingerprints of the keys that are excluded
+     */
+    record ReservedForAnyKey(long count, List<Octets> exhausted) implements TokenReply {}
+
     /** @param grant identifies the grant when the lease is released */
     record Renewed(long term, long stamp, long grant) implements TokenReply {}
 }

@@ -139,6 +139,7 @@ public final class MessageRegistry {
             new Entry(251, Result.Session.class),
             new Entry(252, Result.Objects.class),
             new Entry(253, TokenReply.Repeated.class),
+            new Entry(255, TokenReply.ReservedForAnyKey.class),
             new Entry(256, TokenReply.LeasedSearch.class),
             new Entry(257, SearchGrant.class),
             new Entry(260, TokenView.class),

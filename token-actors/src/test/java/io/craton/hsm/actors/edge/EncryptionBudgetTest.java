@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge;
 import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.Input;
@@ -27,6 +28,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.seal.KeyFingerprint;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -134,6 +136,73 @@ final class EncryptionBudgetTest {
         assertRefused(encrypt(copy, 0), Fault.KEY_EXHAUSTED);
         application.moveTo("n3");
         assertRefused(encrypt(onToken, 0), Fault.KEY_EXHAUSTED);
+    }
+
+    /** The size of the key's next block, which equals its count once that is 256 or more. */
+    private long nextBlock(int number) {
+        try (Secret value = value(number)) {
+            Octets fingerprint = KeyFingerprint.of(value);
+            TokenReply reply = cluster.ask(slot, replyTo -> new TokenMessage.ReserveEncryptions(fingerprint, replyTo));
+            return ((TokenReply.Reserved) reply).count();
+        }
+    }
+
+    private boolean hasReserved(int number) {
+        return nextBlock(number) + nextBlock(number) > 512;
+    }
+
+    /** Encrypts with new session keys until one needs no reservation of its own. */
+    private void awaitSharedBlock() {
+        AtomicInteger numbers = new AtomicInteger(100);
+        await().until(() -> {
+            int number = numbers.incrementAndGet();
+            done(encrypt(key(number, false), 0));
+            return !hasReserved(number);
+        });
+    }
+
+    @Test
+    void reservesNothingForShortLivedSessionKeys() {
+        awaitSharedBlock();
+
+        for (int number = 10; number < 20; number++) {
+            done(encrypt(key(number, false), 0));
+            assertThat(hasReserved(number)).isFalse();
+        }
+        done(encrypt(key(20, true), 0));
+        assertThat(hasReserved(20)).isTrue();
+        cluster.atLevel(4, () -> done(encrypt(key(21, false), 0)));
+        assertThat(hasReserved(21)).isTrue();
+    }
+
+    @Test
+    void limitsAValueThatIsImportedAgainAndAgain() {
+        useUp(5);
+        awaitSharedBlock();
+        useUp(6);
+
+        assertRefused(encrypt(key(5, false), 0), Fault.KEY_EXHAUSTED);
+        int encryptions = 0;
+        for (int copy = 0; copy < 10; copy++) {
+            ObjectHandle key = key(6, false);
+            for (int i = 0; i < 30; i++) {
+                encryptions += encrypt(key, 30 * copy + i).isDone() ? 1 : 0;
+            }
+        }
+        assertThat(encryptions).isBetween(192, 256);
+        assertRefused(encrypt(key(6, false), 999), Fault.KEY_EXHAUSTED);
+    }
+
+    @Test
+    void givesABusySessionKeyBlocksOfItsOwn() {
+        awaitSharedBlock();
+        ObjectHandle key = key(7, false);
+
+        for (int i = 0; i < 300; i++) {
+            done(encrypt(key, i));
+        }
+
+        assertThat(hasReserved(7)).isTrue();
     }
 
     @Test

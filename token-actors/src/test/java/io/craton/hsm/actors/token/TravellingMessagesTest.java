@@ -201,6 +201,7 @@ class TravellingMessagesTest {
                 new TokenReply.LeasedObject(OBJECT, true, BLOB, ATTRIBUTES, Optional.of(BLOB), Optional.empty(), 4, 21),
                 new TokenReply.SealedAgain(3),
                 new TokenReply.Reserved(1 << 20),
+                new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
                 new TokenReply.Renewed(4, 21, -7),
                 new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0)),
                 new TokenReply.Applications(
