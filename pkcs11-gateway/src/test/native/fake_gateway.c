@@ -439,13 +439,16 @@ static CK_RV answer_sessions(struct exchange *x) {
 }
 
 static CK_RV answer_objects(struct exchange *x) {
-    bool makes = x->type == CH_TYPE_GENERATE_KEY || x->type == CH_TYPE_UNWRAP_KEY || x->type == CH_TYPE_CREATE_OBJECT || x->type == CH_TYPE_COPY_OBJECT;
+    bool makes = x->type == CH_TYPE_GENERATE_KEY || x->type == CH_TYPE_CREATE_OBJECT || x->type == CH_TYPE_COPY_OBJECT;
     if (makes) {
         if (x->type == CH_TYPE_CREATE_OBJECT) {
             keep_object(x);
         }
         ch_put_u64(&x->body, 1000 + x->sequence); /* the same for the same request, on every node */
         ch_put_u16(&x->body, 0);
+    } else if (x->type == CH_TYPE_UNWRAP_KEY) {
+        struct ch_unwrap_key_reply reply = {1000 + x->sequence, CKK_AES, CKF_ENCRYPT, 32};
+        ch_put_unwrap_key_reply(&x->body, &reply);
     } else if (x->type == CH_TYPE_GENERATE_KEY_PAIR) {
         struct ch_generate_key_pair_reply reply = {1000 + x->sequence, EC_KEY};
         ch_put_generate_key_pair_reply(&x->body, &reply);

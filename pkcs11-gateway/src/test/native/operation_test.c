@@ -31,6 +31,20 @@ static void takes_one_round_trip_for_a_signature(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void knows_the_facts_of_an_unwrapped_key(void) {
+    start_node(0, NULL);
+    CK_SESSION_HANDLE s = begin(1, NULL);
+    CK_MECHANISM unwrap = {CKM_AES_KEY_WRAP, NULL, 0}, cbc = {CKM_AES_CBC_PAD, iv, sizeof iv};
+    CK_OBJECT_HANDLE key;
+    OK(p11->C_UnwrapKey(s, &unwrap, AES_KEY, data, 40, NULL, 0, &key));
+    CHECK(p11->C_DecryptInit(s, &cbc, key) == CKR_KEY_FUNCTION_NOT_PERMITTED);
+    OK(p11->C_EncryptInit(s, &cbc, key));
+    CHECK(seen(0, CH_TYPE_KEY_FACTS) == 0);
+    OK(p11->C_DestroyObject(s, key));
+    CHECK(p11->C_DecryptInit(s, &cbc, key) == CKR_KEY_HANDLE_INVALID);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void validates_when_an_operation_begins(void) {
     start_node(0, NULL);
     CK_SESSION_HANDLE s = begin(1, NULL);
@@ -378,6 +392,7 @@ static void spends_a_pin_on_one_message(void) {
 
 const struct test operation_tests[] = {
     {"takes_one_round_trip_for_a_signature", takes_one_round_trip_for_a_signature},
+    {"knows_the_facts_of_an_unwrapped_key", knows_the_facts_of_an_unwrapped_key},
     {"validates_when_an_operation_begins", validates_when_an_operation_begins},
     {"does_not_drop_the_parameters_of_a_newer_mechanism", does_not_drop_the_parameters_of_a_newer_mechanism},
     {"answers_lengths_without_asking", answers_lengths_without_asking},

@@ -6,6 +6,7 @@
 #include "attributes.h"
 #include "authenticated.h"
 #include "call.h"
+#include "facts.h"
 #include "keygen.h"
 #include "tls_derivation.h"
 
@@ -70,9 +71,21 @@ CK_RV C_WrapKey(CK_SESSION_HANDLE handle, CK_MECHANISM *mechanism, CK_OBJECT_HAN
 
 CK_RV ch_send_unwrap(struct ch_session *session, const struct ch_unwrap_key_request *request, CK_OBJECT_HANDLE *key) {
     struct ch_call call;
+    struct ch_unwrap_key_reply reply;
+    uint32_t epoch = ch_facts_epoch(session);
     ch_call_begin(&call, session->library, CH_TYPE_UNWRAP_KEY);
     ch_put_unwrap_key_request(&call.out, request);
-    return ch_call_number(&call, CH_LONG, session->slot, key);
+    CK_RV rv = ch_call_send(&call, CH_LONG, session->slot);
+    if (rv == CKR_OK) {
+        ch_get_unwrap_key_reply(&call.body, &reply);
+        rv = ch_call_read(&call);
+    }
+    if (rv == CKR_OK) {
+        *key = reply.object;
+        ch_facts_of_new_key(session, epoch, reply.object, reply.key_type, reply.usage, reply.size_bytes);
+    }
+    ch_call_end(&call);
+    return rv;
 }
 
 static CK_RV check_wrapped(const CK_BYTE *wrapped, CK_ULONG size) {
@@ -114,9 +127,21 @@ CK_RV C_UnwrapKey(CK_SESSION_HANDLE handle, CK_MECHANISM *mechanism, CK_OBJECT_H
 
 static CK_RV derive(struct ch_session *session, const struct ch_derive_key_request *request, CK_OBJECT_HANDLE *key) {
     struct ch_call call;
+    struct ch_derive_key_reply reply;
+    uint32_t epoch = ch_facts_epoch(session);
     ch_call_begin(&call, session->library, CH_TYPE_DERIVE_KEY);
     ch_put_derive_key_request(&call.out, request);
-    return ch_call_number(&call, CH_ORDINARY, session->slot, key);
+    CK_RV rv = ch_call_send(&call, CH_ORDINARY, session->slot);
+    if (rv == CKR_OK) {
+        ch_get_derive_key_reply(&call.body, &reply);
+        rv = ch_call_read(&call);
+    }
+    if (rv == CKR_OK) {
+        *key = reply.object;
+        ch_facts_of_new_key(session, epoch, reply.object, reply.key_type, reply.usage, reply.size_bytes);
+    }
+    ch_call_end(&call);
+    return rv;
 }
 
 CK_RV C_DeriveKey(CK_SESSION_HANDLE handle, CK_MECHANISM *mechanism, CK_OBJECT_HANDLE base_key, CK_ATTRIBUTE *attributes, CK_ULONG count, CK_OBJECT_HANDLE *key) {

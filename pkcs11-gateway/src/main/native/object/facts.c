@@ -55,6 +55,23 @@ void ch_facts_forget(struct ch_facts_cache *cache, CK_OBJECT_HANDLE object) {
     (void)pthread_mutex_unlock(&cache->locks[at % CH_FACTS_LOCKS]);
 }
 
+uint32_t ch_facts_epoch(const struct ch_session *session) {
+    return atomic_load(&session->library->slots.epochs[session->slot]);
+}
+
+void ch_facts_of_new_key(struct ch_session *session, uint32_t epoch, CK_OBJECT_HANDLE key, uint64_t key_type, uint64_t usage, uint64_t size_bytes) {
+    if (usage == 0 || size_bytes > CH_MAX_ATTRIBUTE_BYTES) {
+        return;
+    }
+    struct ch_key_facts_reply facts = {
+        .object_class = CKO_SECRET_KEY,
+        .key_type = key_type,
+        .usage = usage,
+        .size_bytes = (uint32_t)size_bytes,
+    };
+    store(session->library, epoch, session->slot, key, &facts);
+}
+
 CK_RV ch_facts_of_key(struct ch_session *session, CK_OBJECT_HANDLE key, struct ch_key_facts_reply *facts) {
     struct ch_library *library = session->library;
     if (key == CK_INVALID_HANDLE) {
@@ -63,7 +80,7 @@ CK_RV ch_facts_of_key(struct ch_session *session, CK_OBJECT_HANDLE key, struct c
     if (lookup(library, session->slot, key, facts)) {
         return CKR_OK;
     }
-    uint32_t epoch = atomic_load(&library->slots.epochs[session->slot]);
+    uint32_t epoch = ch_facts_epoch(session);
     struct ch_call call;
     struct ch_key_facts_request request = {.session = session->handle, .object = key};
     ch_call_begin(&call, library, CH_TYPE_KEY_FACTS);

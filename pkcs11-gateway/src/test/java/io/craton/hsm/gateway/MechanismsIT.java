@@ -300,7 +300,10 @@ class MechanismsIT {
                 .flag(Cka.EXTRACTABLE, true);
         Request unwrap = new Request.UnwrapKey(
                 session, use(mechanism), keysOf(mechanism).secret(), wrapped(mechanism), open.attributes());
-        long key = client.get(unwrap, Reply.UnwrapKey.class).object();
+        Reply.UnwrapKey reply = client.get(unwrap, Reply.UnwrapKey.class);
+        long key = reply.object();
+        Reply.KeyFacts facts = client.get(new Request.KeyFacts(session, key), Reply.KeyFacts.class);
+        assertThat(reply).isEqualTo(new Reply.UnwrapKey(key, facts.keyType(), facts.usage(), facts.sizeBytes()));
         assertThat(read(key, Cka.VALUE).copy()).isEqualTo(BLOCKS.copy());
     }
 

@@ -14,6 +14,7 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.gateway.wire.Cko;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.Slice;
@@ -21,6 +22,8 @@ import io.craton.hsm.gateway.wire.Wire;
 
 /** Key management requests (PKCS#11 3.2, section 5.18). Thread-safe. */
 final class KeyRequests {
+    private static final Reply.KeyFacts NO_FACTS = new Reply.KeyFacts(0, 0, 0, 0, false, 0);
+
     private final HsmService hsm;
     private final TemplateReader templates;
 
@@ -100,7 +103,10 @@ final class KeyRequests {
                                         use,
                                         request.data().copy(),
                                         template))))
-                .map(object -> new Reply.UnwrapKey(object.value()));
+                .map(object -> {
+                    Reply.KeyFacts facts = factsOfNewKey(call, request.session(), object);
+                    return new Reply.UnwrapKey(object.value(), facts.keyType(), facts.usage(), facts.sizeBytes());
+                });
     }
 
     Outcome<Reply> derive(Call call, Request.DeriveKey request) {
@@ -109,7 +115,23 @@ final class KeyRequests {
                         .read(request.template(), ObjectClass.SECRET_KEY)
                         .flatMap(template -> hsm.ask(
                                 call, new HsmRequest.DeriveKey(new SessionHandle(request.session()), use, template))))
-                .map(object -> new Reply.DeriveKey(object.value()));
+                .map(object -> {
+                    Reply.KeyFacts facts = factsOfNewKey(call, request.session(), object);
+                    return new Reply.DeriveKey(object.value(), facts.keyType(), facts.usage(), facts.sizeBytes());
+                });
+    }
+
+    /** Only for session keys: they are usually used at once, and this node has them without asking the leader. */
+    private Reply.KeyFacts factsOfNewKey(Call call, long session, ObjectHandle key) {
+        return key.isSessionObject()
+                        && hsm.ask(call, new HsmRequest.GetPublicAttributes(new SessionHandle(session), key))
+                                        .flatMap(KeyFactsWriter::write)
+                                instanceof Outcome.Done<Reply>(Reply.KeyFacts facts)
+                        && facts.objectClass() == Cko.SECRET_KEY
+                        && facts.limited() == 0
+                        && !facts.alwaysAuthenticate()
+                ? facts
+                : NO_FACTS;
     }
 
     Outcome<Reply> deriveTls(Call call, Request.DeriveTlsKeys request) {
