@@ -26,13 +26,21 @@ public record CompactRange(long size, List<Octets> roots) {
 
     /** Appends a leaf, given by its hash. */
     public CompactRange plus(Octets leaf) {
+        return plusAll(List.of(leaf));
+    }
+
+    /** Appends leaves, given by their hashes. */
+    public CompactRange plusAll(List<Octets> leaves) {
         List<Octets> next = new ArrayList<>(roots);
-        Octets last = leaf;
-        for (long complete = size; (complete & 1) == 1; complete >>>= 1) {
-            last = MerkleHash.ofNode(next.removeLast(), last);
+        long count = size;
+        for (Octets leaf : leaves) {
+            Octets last = leaf;
+            for (long complete = count++; (complete & 1) == 1; complete >>>= 1) {
+                last = MerkleHash.ofNode(next.removeLast(), last);
+            }
+            next.add(last);
         }
-        next.add(last);
-        return new CompactRange(size + 1, next);
+        return new CompactRange(count, next);
     }
 
     /** The hash of the whole tree. */

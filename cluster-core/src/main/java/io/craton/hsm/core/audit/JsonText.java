@@ -58,6 +58,25 @@ final class JsonText {
 
     private static void appendString(StringBuilder text, String value) {
         text.append('"');
+        if (isPlain(value)) {
+            text.append(value);
+        } else {
+            appendEscaped(text, value);
+        }
+        text.append('"');
+    }
+
+    private static boolean isPlain(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            char each = value.charAt(i);
+            if (each < ' ' || each > '~' || each == '"' || each == '\\') {
+                return false;
+            }
+        }
+        return value.length() <= MAX_VALUE_CHARS;
+    }
+
+    private static void appendEscaped(StringBuilder text, String value) {
         int limit = text.length() + MAX_VALUE_CHARS;
         for (int i = 0; i < value.length(); i++) {
             char each = value.charAt(i);
@@ -74,7 +93,6 @@ final class JsonText {
                 text.append(each);
             }
         }
-        text.append('"');
     }
 
     /** An unpaired surrogate cannot be encoded in UTF-8. */

@@ -1,8 +1,8 @@
 package io.craton.hsm.core.audit;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The hashes of a Merkle tree (RFC 6962, section 2.1), with separate prefixes for leaves and inner nodes. Stateless.
@@ -17,11 +17,11 @@ public final class MerkleHash {
     private MerkleHash() {}
 
     public static Octets ofNothing() {
-        return Octets.wrap(sha256().digest());
+        return Octets.wrap(Sha256.newDigest().digest());
     }
 
     public static Octets ofLeaf(byte[] content) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(LEAF);
         return Octets.wrap(digest.digest(content));
     }
@@ -31,14 +31,6 @@ public final class MerkleHash {
         both[0] = NODE;
         left.copyTo(both, 1);
         right.copyTo(both, 1 + BYTES);
-        return Octets.wrap(sha256().digest(both));
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Octets.wrap(Sha256.newDigest().digest(both));
     }
 }

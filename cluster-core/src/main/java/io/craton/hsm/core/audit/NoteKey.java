@@ -1,6 +1,7 @@
 package io.craton.hsm.core.audit;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -80,7 +81,7 @@ public record NoteKey(String name, Octets publicKey) {
 
     /** The four-byte key id that identifies the signatures of this key. */
     Octets id() {
-        MessageDigest digest = MerkleHash.sha256();
+        MessageDigest digest = Sha256.newDigest();
         digest.update((name + "\n").getBytes(StandardCharsets.UTF_8));
         return Octets.wrap(Arrays.copyOf(digest.digest(typed()), ID_BYTES));
     }

@@ -37,6 +37,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     private static final long SEGMENT_BYTES = 64L * 1024 * 1024;
+    private static final int USUAL_RECORD_BYTES = 400;
     private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(1);
 
     /** If one write takes longer than this, the log counts as not writable. */
@@ -139,9 +140,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     }
 
     private synchronized void advance(List<ChainHead> heads) {
-        for (ChainHead next : heads) {
-            unanchored = unanchored.plus(next);
-        }
+        unanchored = unanchored.plus(heads);
         head = unanchored.head();
     }
 
@@ -271,7 +270,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     private void store(List<Waiting> batch) {
         ChainHead next = head;
         List<ChainHead> heads = new ArrayList<>();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(batch.size() * USUAL_RECORD_BYTES);
         for (Waiting waiting : batch) {
             ChainHead.Added added = next.add(waiting.entry());
             bytes.writeBytes(added.line());

@@ -23,15 +23,16 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Records in the audit log every request that changes a token, uses a key or reads key material. A change is answered
- * only after its record is on disk. Queries, sessions, random bytes and digests of data are not recorded. Thread-safe.
+ * only after its record is on disk, unless it only creates or destroys session objects and reveals no key material.
+ * Queries, sessions, random bytes and digests of data are not recorded. Thread-safe.
  */
 public final class AuditedHsm extends ForwardingHsm {
     private final Recorder recorder;
@@ -92,9 +93,15 @@ public final class AuditedHsm extends ForwardingHsm {
             case HsmRequest.CreateObject r ->
                 create(call, r, inSession("CreateObject", r.session(), set(r.template())));
             case HsmRequest.CopyObject r ->
-                create(call, r, inSession("CopyObject", r.session(), detail("source", r.source()), set(r.changes())));
+                createDurably(
+                        call, r, inSession("CopyObject", r.session(), detail("source", r.source()), set(r.changes())));
             case HsmRequest.DestroyObject r ->
-                change(call, r, inSession("DestroyObject", r.session(), object(r.object())));
+                change(
+                        call,
+                        r,
+                        inSession("DestroyObject", r.session(), object(r.object())),
+                        _ -> List.of(),
+                        _ -> r.object().isSessionObject());
             case HsmRequest.SetAttributes r ->
                 change(call, r, inSession("SetAttributeValue", r.session(), object(r.object()), set(r.changes())));
             case HsmRequest.GetAttributes r -> getAttributes(call, r);
@@ -121,29 +128,29 @@ public final class AuditedHsm extends ForwardingHsm {
                                 r.mechanism(),
                                 r.privateTemplate()),
                         pair -> List.of(
-                                detail("public_key", pair.publicKey()), detail("private_key", pair.privateKey())));
+                                detail("public_key", pair.publicKey()), detail("private_key", pair.privateKey())),
+                        pair -> pair.publicKey().isSessionObject()
+                                && pair.privateKey().isSessionObject());
             case HsmRequest.WrapKey r ->
                 change(call, r, keyUse("WrapKey", Operation.WRAP, r.session(), r.use(), object(r.key())));
             case HsmRequest.UnwrapKey r ->
                 create(call, r, keyUse("UnwrapKey", Operation.UNWRAP, r.session(), r.use(), set(r.template())));
-            case HsmRequest.DeriveKey r ->
-                create(
-                        call,
-                        r,
-                        keyUse("DeriveKey", Operation.DERIVE, r.session(), r.use(), set(r.template()))
-                                .with(otherKeys(r.use())));
+            case HsmRequest.DeriveKey r -> derive(call, r);
             case HsmRequest.DeriveTlsKeys r ->
                 change(
                         call,
                         r,
                         keyUse("DeriveKey", Operation.DERIVE, r.session(), r.use(), set(r.template())),
-                        derived -> List.of(handles("objects", derived.keys())));
+                        derived -> List.of(handles("objects", derived.keys())),
+                        derived -> derived.keys().stream().allMatch(ObjectHandle::isSessionObject));
             case HsmRequest.EncapsulateKey r ->
                 change(
                         call,
                         r,
                         keyUse("EncapsulateKey", Operation.ENCAPSULATE, r.session(), r.use(), set(r.template())),
-                        encapsulated -> List.of(object(encapsulated.key())));
+                        encapsulated -> List.of(object(encapsulated.key())),
+                        // The ciphertext reveals the key to the holder of the private key.
+                        _ -> false);
             case HsmRequest.DecapsulateKey r ->
                 create(
                         call,
@@ -164,16 +171,32 @@ public final class AuditedHsm extends ForwardingHsm {
     }
 
     private <R> Outcome<R> change(Call call, HsmRequest<R> request, Act act) {
-        return change(call, request, act, _ -> List.of());
+        return change(call, request, act, _ -> List.of(), _ -> false);
     }
 
     private Outcome<ObjectHandle> create(Call call, HsmRequest<ObjectHandle> request, Act act) {
-        return change(call, request, act, created -> List.of(object(created)));
+        return change(call, request, act, created -> List.of(object(created)), ObjectHandle::isSessionObject);
     }
 
-    /** @param describeResult adds details of a successful result to the record */
-    private <R> Outcome<R> change(Call call, HsmRequest<R> request, Act act, Function<R, List<Detail>> describeResult) {
-        return recorder.change(call, act, describeResult, () -> next.ask(call, request), request::close);
+    /** For objects that contain an existing key, or readable bytes derived from one. */
+    private Outcome<ObjectHandle> createDurably(Call call, HsmRequest<ObjectHandle> request, Act act) {
+        return change(call, request, act, created -> List.of(object(created)), _ -> false);
+    }
+
+    private Outcome<ObjectHandle> derive(Call call, HsmRequest.DeriveKey request) {
+        OperationSpec use = request.use();
+        Act act = keyUse("DeriveKey", Operation.DERIVE, request.session(), use, set(request.template()))
+                .with(otherKeys(use));
+        return use.mechanism() == Mechanism.HKDF_DATA ? createDurably(call, request, act) : create(call, request, act);
+    }
+
+    /**
+     * @param describeResult adds details of a successful result to the record
+     * @param mayLag decides by the result, because the template of a source key can also set CKA_TOKEN
+     */
+    private <R> Outcome<R> change(
+            Call call, HsmRequest<R> request, Act act, Function<R, List<Detail>> describeResult, Predicate<R> mayLag) {
+        return recorder.change(call, act, describeResult, mayLag, () -> next.ask(call, request), request::close);
     }
 
     /** A multi-part operation with a key is recorded before it produces output. Its updates are not recorded. */
@@ -266,11 +289,14 @@ public final class AuditedHsm extends ForwardingHsm {
 
     /** Lists the attributes that a template sets. Only flags, which say what a key may do, include their value. */
     private static Detail set(Template template) {
-        List<String> all = new ArrayList<>();
-        template.attributes()
-                .forEach((type, value) -> all.add(
-                        value instanceof AttributeValue.Flag(boolean flag) ? type + "=" + flag : type.toString()));
-        template.keyMaterial().keySet().forEach(type -> all.add(type.toString()));
-        return detail("set", String.join(" ", all));
+        StringBuilder all = new StringBuilder(128);
+        template.attributes().forEach((type, value) -> {
+            all.append(' ').append(type);
+            if (value instanceof AttributeValue.Flag(boolean flag)) {
+                all.append('=').append(flag);
+            }
+        });
+        template.keyMaterial().keySet().forEach(type -> all.append(' ').append(type));
+        return detail("set", all.isEmpty() ? "" : all.substring(1));
     }
 }

@@ -6,6 +6,7 @@ import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.CompactRange;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /**
  * Consecutive records of a node's log that are anchored together. Immutable.
@@ -20,8 +21,12 @@ record Batch(Octets before, ChainHead head, CompactRange records) {
         return new Batch(head.hash(), head, CompactRange.EMPTY);
     }
 
-    Batch plus(ChainHead next) {
-        return new Batch(before, next, records.plus(next.hash()));
+    /** @param heads the heads after each of the next records; not empty */
+    Batch plus(List<ChainHead> heads) {
+        return new Batch(
+                before,
+                heads.getLast(),
+                records.plusAll(heads.stream().map(ChainHead::hash).toList()));
     }
 
     boolean isEmpty() {

@@ -92,7 +92,7 @@ final class LogReader {
         public void accept(Link link, byte[] line) {
             Batch before =
                     batch == null ? Batch.after(new ChainHead(node, link.sequence() - 1, link.previous())) : batch;
-            batch = before.plus(before.head().after(line));
+            batch = before.plus(List.of(before.head().after(line)));
         }
     }
 }

@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -36,17 +37,29 @@ public final class Recorder {
      * Runs and records a change. If the result came from an earlier attempt, the record is marked {@code retry}.
      *
      * @param made returns details of a successful result for the record
+     * @param mayLag whether the record of this result may be written after the reply; refusals never are
      */
     <T> Outcome<T> change(
-            Call call, Act act, Function<? super T, List<Detail>> made, Supplier<Outcome<T>> work, Runnable discard) {
+            Call call,
+            Act act,
+            Function<? super T, List<Detail>> made,
+            Predicate<? super T> mayLag,
+            Supplier<Outcome<T>> work,
+            Runnable discard) {
         if (!trail.isWritable()) {
             discard.run();
             return Outcome.refused(Fault.NO_MAJORITY);
         }
         Outcome<T> outcome = attempt(call, act, work);
         Act done = call.retry().isSet() ? act.with(List.of(Act.detail("retry", true))) : act;
-        Act whole = outcome instanceof Outcome.Done<T>(T value) ? done.with(made.apply(value)) : done;
-        return trail.write(entry(call, whole, outcome)) ? outcome : Outcome.refused(Fault.NO_MAJORITY);
+        boolean recorded = outcome instanceof Outcome.Done<T>(T value)
+                ? write(entry(call, done.with(made.apply(value)), outcome), mayLag.test(value))
+                : trail.write(entry(call, done, outcome));
+        return recorded ? outcome : Outcome.refused(Fault.NO_MAJORITY);
+    }
+
+    private boolean write(AuditEntry entry, boolean mayLag) {
+        return mayLag && !keyUses.waitsForDisk() ? trail.writeSoon(entry) : trail.write(entry);
     }
 
     /** Records that a secret is about to be returned. If this fails, the secret must be withheld. */
@@ -55,17 +68,14 @@ public final class Recorder {
     }
 
     <T> Outcome<T> use(Call call, Act act, Supplier<Outcome<T>> work) {
-        if (keyUses == KeyUses.LEFT_OUT) {
+        if (!keyUses.areRecorded()) {
             return work.get();
         }
         if (!trail.isWritable()) {
             return Outcome.refused(Fault.NO_MAJORITY);
         }
         Outcome<T> outcome = attempt(call, act, work);
-        AuditEntry entry = entry(call, act, outcome);
-        return (keyUses == KeyUses.BEFORE_REPLY ? trail.write(entry) : trail.writeSoon(entry))
-                ? outcome
-                : Outcome.refused(Fault.NO_MAJORITY);
+        return write(entry(call, act, outcome), true) ? outcome : Outcome.refused(Fault.NO_MAJORITY);
     }
 
     /** Records unexpected exceptions too, because the operation may still have taken effect. */

@@ -5,6 +5,7 @@ import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,7 +128,7 @@ final class SegmentFiles {
         for (Path segment : all.subList(0, Math.max(0, all.size() - 1))) {
             if (!isCompressed(segment)) {
                 PrivateFile.replace(compressed(segment), out -> {
-                    GZIPOutputStream packed = new GZIPOutputStream(out);
+                    GZIPOutputStream packed = new FastGzipStream(out);
                     Files.copy(segment, packed);
                     packed.finish();
                 });
@@ -137,6 +139,14 @@ final class SegmentFiles {
                 Files.deleteIfExists(
                         segment.resolveSibling(segment.getFileName().toString().replace(COMPRESSED, "")));
             }
+        }
+    }
+
+    /** The default level takes twice as long, and compression is a large part of the cost of a record. */
+    private static final class FastGzipStream extends GZIPOutputStream {
+        FastGzipStream(OutputStream out) throws IOException {
+            super(out, 64 * 1024);
+            def.setLevel(Deflater.BEST_SPEED);
         }
     }
 

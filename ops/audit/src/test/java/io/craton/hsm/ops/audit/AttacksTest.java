@@ -203,7 +203,7 @@ class AttacksTest {
             before = before.after(line.getBytes(StandardCharsets.UTF_8));
         }
         ChainHead head = before.after(records.get(5).getBytes(StandardCharsets.UTF_8));
-        Batch forged = Batch.after(before).plus(head);
+        Batch forged = Batch.after(before).plus(List.of(head));
         forgeTrees(line -> {
             Anchor.Signed real = Anchor.parse(line.getBytes(StandardCharsets.UTF_8));
             return real.anchor().node().equals("n2") && real.anchor().first() == 6

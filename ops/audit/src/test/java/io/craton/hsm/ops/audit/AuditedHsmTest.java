@@ -76,6 +76,7 @@ class AuditedHsmTest {
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
     private static final SessionHandle SESSION = SessionHandle.of(new SlotId(3), 1);
     private static final ObjectHandle KEY = ObjectHandle.ofToken(21);
+    private static final ObjectHandle SESSION_KEY = ObjectHandle.ofSession(SESSION, 1);
     private static final Call CALL = new Call(APPLICATION, 5, 5, Long.MAX_VALUE, 0);
 
     /** A PIN argument that counts how often it was closed. */
@@ -103,6 +104,7 @@ class AuditedHsmTest {
     private final List<Pin> pins = new ArrayList<>();
     private Outcome<?> next = Outcome.OK;
     private KeyUses keyUses = KeyUses.BATCHED;
+    private ObjectHandle object = KEY;
 
     private HsmService audited() {
         HsmService service = (HsmService) Proxy.newProxyInstance(
@@ -163,7 +165,7 @@ class AuditedHsmTest {
                 Map.entry(Peer.class, new Peer.LocalUser(33)),
                 Map.entry(SlotId.class, new SlotId(3)),
                 Map.entry(SessionHandle.class, SESSION),
-                Map.entry(ObjectHandle.class, KEY),
+                Map.entry(ObjectHandle.class, object),
                 Map.entry(Role.class, Role.USER),
                 Map.entry(Mechanism.class, Mechanism.ECDSA),
                 Map.entry(Operation.class, Operation.SIGN),
@@ -194,13 +196,14 @@ class AuditedHsmTest {
     }
 
     /** A successful result, of the right type wherever the audit log reads it. */
-    private static Outcome<?> result(HsmRequest<?> request) {
+    private Outcome<?> result(HsmRequest<?> request) {
         return switch (request) {
-            case HsmRequest.GenerateKeyPair _ -> Outcome.done(new KeyPairHandles(KEY, KEY));
-            case HsmRequest.DeriveTlsKeys _ -> Outcome.done(new TlsKeys(List.of(KEY), new byte[0]));
-            case HsmRequest.EncapsulateKey _ -> Outcome.done(new EncapsulatedKey(KEY, new byte[1]));
+            case HsmRequest.GenerateKeyPair _ -> Outcome.done(new KeyPairHandles(object, object));
+            case HsmRequest.DeriveTlsKeys _ -> Outcome.done(new TlsKeys(List.of(object), new byte[0]));
+            case HsmRequest.EncapsulateKey _ -> Outcome.done(new EncapsulatedKey(object, new byte[1]));
+            case HsmRequest.DestroyObject _ -> Outcome.OK;
             case HsmRequest.GetAttributes _ -> Outcome.done(List.of());
-            default -> Outcome.done(KEY);
+            default -> Outcome.done(object);
         };
     }
 
@@ -215,6 +218,73 @@ class AuditedHsmTest {
         assertThat(forwarded()).containsExactly(request);
         assertThat(answer).isEqualTo(next);
         assertRecorded(NOT_RECORDED.contains(type) ? 0 : 1);
+    }
+
+    /** The changes that are answered before their record is on disk, if they concern only session objects. */
+    static List<Class<?>> lagging() {
+        return List.of(
+                HsmRequest.CreateObject.class,
+                HsmRequest.GenerateKey.class,
+                HsmRequest.GenerateKeyPair.class,
+                HsmRequest.DerivePasswordKey.class,
+                HsmRequest.UnwrapKey.class,
+                HsmRequest.DeriveKey.class,
+                HsmRequest.DeriveTlsKeys.class,
+                HsmRequest.DecapsulateKey.class,
+                HsmRequest.DestroyObject.class);
+    }
+
+    private boolean waitsForTheDisk(HsmRequest<?> request, Outcome<?> outcome) {
+        trail.entries.clear();
+        trail.awaited.clear();
+        next = outcome;
+        assertThat(audited().ask(CALL, request)).isEqualTo(outcome);
+        assertThat(trail.entries).hasSize(1);
+        return !trail.awaited.isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("lagging")
+    void waitsForTheDiskUnlessASessionObjectIsCreatedOrDestroyed(Class<?> type) throws Exception {
+        HsmRequest<?> onToken = request(type);
+        assertThat(waitsForTheDisk(onToken, result(onToken))).isTrue();
+
+        object = SESSION_KEY;
+        HsmRequest<?> inSession = request(type);
+        assertThat(waitsForTheDisk(inSession, Outcome.refused(Fault.DEVICE_ERROR)))
+                .isTrue();
+        for (KeyUses setting : KeyUses.values()) {
+            keyUses = setting;
+            assertThat(waitsForTheDisk(inSession, result(inSession)))
+                    .isEqualTo(setting.name().endsWith("BEFORE_REPLY"));
+        }
+    }
+
+    @Test
+    void waitsForTheDiskBeforeASessionKeyIsRevealedCopiedOrChanged() throws Exception {
+        object = SESSION_KEY;
+        OperationSpec data = new OperationSpec(Mechanism.HKDF_DATA, MechanismParameters.None.NONE, KEY);
+
+        for (HsmRequest<?> request : List.of(
+                request(HsmRequest.WrapKey.class),
+                request(HsmRequest.EncapsulateKey.class),
+                request(HsmRequest.CopyObject.class),
+                request(HsmRequest.SetAttributes.class),
+                new HsmRequest.DeriveKey(SESSION, data, Template.of(Attributes.NONE)))) {
+            assertThat(waitsForTheDisk(request, result(request)))
+                    .as("%s", request)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void waitsForTheDiskIfOneKeyOfAPairIsOnTheToken() throws Exception {
+        HsmRequest<?> request = request(HsmRequest.GenerateKeyPair.class);
+
+        assertThat(waitsForTheDisk(request, Outcome.done(new KeyPairHandles(SESSION_KEY, KEY))))
+                .isTrue();
+        assertThat(waitsForTheDisk(request, Outcome.done(new KeyPairHandles(KEY, SESSION_KEY))))
+                .isTrue();
     }
 
     private void assertRecorded(int entries) {

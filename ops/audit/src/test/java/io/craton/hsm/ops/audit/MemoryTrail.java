@@ -12,6 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** An in-memory audit trail that can simulate a full disk. */
 public final class MemoryTrail implements AuditTrail {
     public final List<AuditEntry> entries = new CopyOnWriteArrayList<>();
+
+    /** The entries whose caller waited for the disk. */
+    public final List<AuditEntry> awaited = new CopyOnWriteArrayList<>();
+
     public volatile boolean writable = true;
 
     /** Makes the next write fail although the trail reports that it is writable. */
@@ -24,6 +28,7 @@ public final class MemoryTrail implements AuditTrail {
 
     @Override
     public boolean write(AuditEntry entry) {
+        awaited.add(entry);
         return writeSoon(entry);
     }
 

@@ -40,7 +40,7 @@ final class AuditSection {
         boolean wait = section.word("durability", List.of("batched", BEFORE_REPLY), "batched")
                 .equals(BEFORE_REPLY);
         if (!section.flag("key-uses", true)) {
-            return KeyUses.LEFT_OUT;
+            return wait ? KeyUses.LEFT_OUT_CHANGES_BEFORE_REPLY : KeyUses.LEFT_OUT;
         }
         return wait ? KeyUses.BEFORE_REPLY : KeyUses.BATCHED;
     }

@@ -47,6 +47,13 @@ class AuditSectionTest {
     }
 
     @Test
+    void keepsTheDurabilityWhenKeyUsesAreLeftOut() throws Exception {
+        NodeFiles both = files.with("audit.durability", "before-reply").with("audit.key-uses", "false");
+
+        assertThat(both.load().audit().keyUses()).isEqualTo(KeyUses.LEFT_OUT_CHANGES_BEFORE_REPLY);
+    }
+
+    @Test
     void readsThoseWhoTakeItOverHttp() throws Exception {
         Audit audit = files.with("audit.keep-unconfirmed", "true")
                 .with("audit.open-telemetry.url", "\"https://collector.example:4318/v1/logs\"")
