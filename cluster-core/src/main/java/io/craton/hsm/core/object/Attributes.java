@@ -16,10 +16,11 @@ public final class Attributes {
 
     private static final AttributeValue NOT_APPROVED = AttributeValue.of(false);
 
-    private final Map<AttributeType, AttributeValue> values;
+    /** Never changed. An {@link EnumMap} is copied much faster than a view of it. */
+    private final EnumMap<AttributeType, AttributeValue> values;
 
     private Attributes(EnumMap<AttributeType, AttributeValue> values) {
-        this.values = Collections.unmodifiableMap(values);
+        this.values = values;
     }
 
     public static Builder builder() {
@@ -85,7 +86,7 @@ public final class Attributes {
     }
 
     public Map<AttributeType, AttributeValue> asMap() {
-        return values;
+        return Collections.unmodifiableMap(values);
     }
 
     public void forEach(BiConsumer<AttributeType, AttributeValue> action) {
@@ -127,8 +128,7 @@ public final class Attributes {
         private final EnumMap<AttributeType, AttributeValue> values;
 
         private Builder(Attributes start) {
-            this.values = new EnumMap<>(AttributeType.class);
-            this.values.putAll(start.values);
+            this.values = new EnumMap<>(start.values);
         }
 
         public Builder put(AttributeType type, AttributeValue value) {

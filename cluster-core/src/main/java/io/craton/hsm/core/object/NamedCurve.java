@@ -6,7 +6,9 @@ import java.security.spec.ECParameterSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The only table of the elliptic curves for ECDSA and ECDH, with their names, parameters and backends. A curve is
@@ -52,6 +54,9 @@ public enum NamedCurve {
             this.backends = backends;
         }
     }
+
+    private static final Map<Octets, NamedCurve> BY_PARAMS =
+            Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(NamedCurve::ecParams, curve -> curve));
 
     private final String text;
     private final String jcaName;
@@ -115,9 +120,7 @@ public enum NamedCurve {
 
     /** The curve with that CKA_EC_PARAMS; empty for any other curve and any other form. */
     public static Optional<NamedCurve> of(Octets ecParams) {
-        return Arrays.stream(values())
-                .filter(curve -> curve.ecParams.equals(ecParams))
-                .findFirst();
+        return Optional.ofNullable(BY_PARAMS.get(ecParams));
     }
 
     /** The curve with either of its names, in any case. */

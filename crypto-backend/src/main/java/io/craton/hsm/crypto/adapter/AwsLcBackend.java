@@ -88,6 +88,12 @@ public final class AwsLcBackend extends JcaBackend {
         return !fips || !algorithm.contains("SHA-1") && !algorithm.contains("SHA1") && !algorithm.equals(UNPADDED_RSA);
     }
 
+    /** Both builds call EC_KEY_check_key, but approved mode keeps the test with a signature (FIPS 140-3 IG 10.3.A). */
+    @Override
+    public boolean testsEcPairWhenParsing() {
+        return !fips;
+    }
+
     @Override
     public boolean takesGcmIv(int bytes) {
         return bytes == GCM_IV_BYTES;

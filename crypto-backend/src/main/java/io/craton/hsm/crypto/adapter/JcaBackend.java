@@ -21,6 +21,8 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
@@ -33,6 +35,9 @@ import javax.crypto.spec.GCMParameterSpec;
  */
 abstract class JcaBackend implements Backend {
     private final List<Provider> providers;
+
+    /** By transformation, because the search throws an exception for each provider that lacks it. */
+    private final Map<String, Provider> cipherProviders = new ConcurrentHashMap<>();
 
     /** Each service comes from the first provider in the list that offers it. */
     JcaBackend(List<Provider> providers) {
@@ -118,10 +123,17 @@ abstract class JcaBackend implements Backend {
 
     @Override
     public Cipher cipher(String transformation) throws GeneralSecurityException {
+        Provider known = cipherProviders.get(transformation);
+        return known == null ? findCipher(transformation) : Cipher.getInstance(transformation, known);
+    }
+
+    private Cipher findCipher(String transformation) throws GeneralSecurityException {
         NoSuchAlgorithmException last = new NoSuchAlgorithmException(transformation);
         for (Provider provider : offers(transformation) ? providers : List.<Provider>of()) {
             try {
-                return Cipher.getInstance(transformation, provider);
+                Cipher cipher = Cipher.getInstance(transformation, provider);
+                cipherProviders.put(transformation, provider);
+                return cipher;
             } catch (NoSuchAlgorithmException e) {
                 // Transformations are matched part by part, so the only way to find out whether a provider has one is
                 // to try.

@@ -60,6 +60,14 @@ public interface Backend {
     /** Parses PKCS#8. */
     PrivateKey privateKey(Family family, byte[] pkcs8) throws GeneralSecurityException;
 
+    /**
+     * Whether {@link #privateKey} is a sufficient pairwise consistency test for EC keys: it rejects a key unless the
+     * public point in the encoding is on the curve and follows from the scalar (SP 800-56A, section 5.6.2.1.4).
+     */
+    default boolean testsEcPairWhenParsing() {
+        return false;
+    }
+
     /** Parses a SubjectPublicKeyInfo. */
     PublicKey publicKey(Family family, byte[] spki) throws GeneralSecurityException;
 

@@ -3,6 +3,7 @@ package io.craton.hsm.crypto.engine;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.KeyType;
+import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.encoding.EcCurve;
 import java.security.GeneralSecurityException;
@@ -19,6 +20,7 @@ public final class Backends {
     private final Map<Mechanism, List<Backend>> order = new EnumMap<>(Mechanism.class);
     private final Map<Hash, List<Backend>> digests = new EnumMap<>(Hash.class);
     private final Map<Hash, List<Backend>> macs = new EnumMap<>(Hash.class);
+    private final Map<NamedCurve, List<Backend>> curves = new EnumMap<>(NamedCurve.class);
 
     public Backends(List<Backend> usable) {
         for (Hash hash : Hash.values()) {
@@ -32,6 +34,13 @@ public final class Backends {
             order.put(
                     mechanism,
                     hasHash ? ordered(mechanism.backends(), usable, requiredPrimitive(mechanism)) : List.of());
+        }
+        for (NamedCurve curve : NamedCurve.values()) {
+            curves.put(
+                    curve,
+                    forKeys(KeyType.EC).stream()
+                            .filter(backend -> EcCurve.of(curve).isIn(backend))
+                            .toList());
         }
     }
 
@@ -89,12 +98,13 @@ public final class Backends {
 
     /** The first backend that has the curve. */
     public Optional<Backend> having(EcCurve curve) {
-        return forCurve(curve).stream().findFirst();
+        List<Backend> having = forCurve(curve);
+        return having.isEmpty() ? Optional.empty() : Optional.of(having.getFirst());
     }
 
     /** The backends for a curve in order of preference. Empty if no usable backend supports it. */
     List<Backend> forCurve(EcCurve curve) {
-        return forKeys(KeyType.EC).stream().filter(curve::isIn).toList();
+        return curves.getOrDefault(curve.name(), List.of());
     }
 
     /**

@@ -20,12 +20,12 @@ import io.craton.hsm.crypto.memory.SecretMemory;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.Key;
-import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -155,21 +155,27 @@ public final class KeyLoader implements AutoCloseable {
         List<Backend> having = curve.map(backends::forCurve).orElse(List.of());
         return having.isEmpty()
                 ? Outcome.refused(Fault.CURVE_NOT_SUPPORTED)
-                : parse(objectClass, KeyType.EC, having, parse);
+                : parse(
+                        objectClass,
+                        KeyType.EC,
+                        having,
+                        parse,
+                        _ -> curve.orElseThrow().order().bitLength());
     }
 
     private Outcome<UsableKey> parse(ObjectClass objectClass, KeyType type, Parse parse) {
-        return parse(objectClass, type, backends.forKeys(type), parse);
+        return parse(objectClass, type, backends.forKeys(type), parse, KeyLoader::bits);
     }
 
     /**
      * Uses the first backend that accepts the key. Backends differ in what they accept, such as long public exponents.
      */
-    private Outcome<UsableKey> parse(ObjectClass objectClass, KeyType type, List<Backend> having, Parse parse) {
+    private Outcome<UsableKey> parse(
+            ObjectClass objectClass, KeyType type, List<Backend> having, Parse parse, ToIntFunction<Key> bits) {
         for (Backend backend : having) {
             try {
                 Key key = parse.on(backend);
-                return Outcome.done(open(objectClass, type, backend, key, bits(key)));
+                return Outcome.done(open(objectClass, type, backend, key, bits.applyAsInt(key)));
             } catch (GeneralSecurityException | RuntimeException | AssertionError e) {
                 LOG.debug(
                         "backend {} rejected a {} {}: {}",
@@ -185,7 +191,6 @@ public final class KeyLoader implements AutoCloseable {
     private static int bits(Key key) {
         return switch (key) {
             case RSAKey rsa -> rsa.getModulus().bitLength();
-            case ECKey ec -> ec.getParams().getOrder().bitLength();
             case OctetKey octets -> bits(ParameterSet.valueOf(octets.getAlgorithm()));
             default -> throw new IllegalArgumentException("unsupported key type");
         };

@@ -39,9 +39,24 @@ public final class PairwiseCheck {
         this.onFailure = onFailure;
     }
 
-    /** Like {@link #isPair} for a generated key pair, but also reports a failure. */
+    /**
+     * Like {@link #isPair} for a generated key pair, but also reports a failure. The material of an EC key must contain
+     * the point in {@code facts}.
+     */
     boolean checkGeneratedPair(KeyType type, Attributes facts, Secret material) {
-        return reported(type, isPair(type, facts, material));
+        return reported(
+                type, (type == KeyType.EC && passesByParsing(facts, material)) || isPair(type, facts, material));
+    }
+
+    /** Recomputing the public point takes a sixth of the time of a signature and its verification. */
+    private boolean passesByParsing(Attributes facts, Secret material) {
+        return keys.load(ObjectClass.PRIVATE_KEY, KeyType.EC, facts, Optional.of(material))
+                .map(key -> {
+                    try (key) {
+                        return key.backend().testsEcPairWhenParsing();
+                    }
+                })
+                .equals(Outcome.done(true));
     }
 
     boolean checkGeneratedPair(ParameterSet set, byte[] value, Secret material) {

@@ -71,6 +71,11 @@ public final class SecretMemory implements SecretStore, AutoCloseable {
      * process.
      */
     public static SecretMemory ofProcess() {
+        SecretMemory memory = OF_PROCESS.get();
+        return memory == null ? openForProcess() : memory;
+    }
+
+    private static SecretMemory openForProcess() {
         synchronized (OF_PROCESS) {
             SecretMemory memory = OF_PROCESS.get();
             if (memory == null) {

@@ -2,6 +2,7 @@ package io.craton.hsm.crypto.key;
 
 import static io.craton.hsm.crypto.Modules.done;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
@@ -16,10 +17,12 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.Modules;
+import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.encoding.EcCurve;
 import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.crypto.selftest.BackendStatus;
+import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -167,6 +170,40 @@ class KeyPairFactoryTest {
                     assertThat(signs(module, module, pair, material)).isTrue();
                 }
             }
+        }
+    }
+
+    /** The pairwise consistency test of generated keys relies on this. */
+    @ParameterizedTest
+    @EnumSource(names = {"P_256", "P_384", "P_521"})
+    void awsLcRejectsAPrivateKeyWithThePointOfAnotherKey(NamedCurve name) throws Exception {
+        assertThat(awsLc().testsEcPairWhenParsing()).isTrue();
+        EcCurve curve = EcCurve.of(name);
+        byte[] generator = curve.generator();
+        byte[] offCurve = curve.generator();
+        offCurve[offCurve.length - 1] ^= 1;
+
+        assertThat(awsLc().privateKey(Backend.Family.EC, pkcs8(curve, 1, generator)))
+                .isNotNull();
+        assertThatThrownBy(() -> awsLc().privateKey(Backend.Family.EC, pkcs8(curve, 2, generator)))
+                .isInstanceOf(GeneralSecurityException.class);
+        assertThatThrownBy(() -> awsLc().privateKey(Backend.Family.EC, pkcs8(curve, 1, offCurve)))
+                .isInstanceOf(GeneralSecurityException.class);
+    }
+
+    private static byte[] pkcs8(EcCurve curve, int scalar, byte[] point) {
+        return curve.pkcs8(curve.scalarOf(new byte[] {(byte) scalar}).orElseThrow(), point);
+    }
+
+    private static Backend awsLc() {
+        Attributes facts = Attributes.builder()
+                .put(AttributeType.EC_PARAMS, NamedCurve.P_256.ecParams())
+                .put(
+                        AttributeType.EC_POINT,
+                        EcCurve.ecPoint(EcCurve.of(NamedCurve.P_256).generator()))
+                .build();
+        try (UsableKey key = done(Modules.awslc().load(ObjectClass.PUBLIC_KEY, KeyType.EC, facts, Optional.empty()))) {
+            return key.backend();
         }
     }
 

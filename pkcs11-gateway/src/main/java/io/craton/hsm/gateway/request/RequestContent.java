@@ -1,6 +1,7 @@
 package io.craton.hsm.gateway.request;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Request;
@@ -8,7 +9,6 @@ import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,22 +23,29 @@ public final class RequestContent {
     /** Long enough, because an application that finds a collision only affects itself. */
     private static final int BYTES = 16;
 
-    private final MessageDigest digest;
+    private final ByteBuffer scratch = ByteBuffer.allocate(Long.BYTES);
+    private final int type;
+
+    /** Created on first use, because most requests are not changes. */
+    private @Nullable MessageDigest digest;
 
     private RequestContent(int type) {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+        this.type = type;
+    }
+
+    private MessageDigest digest() {
+        if (digest == null) {
+            digest = Sha256.newDigest();
+            digest.update(scratch.putLong(0, type).array());
         }
-        number(type);
+        return digest;
     }
 
     /** Empty for a read-only request, whose result is not stored. */
     public static Optional<Octets> of(Request request) {
         RequestContent content = new RequestContent(request.type());
         return content.hasAdded(request)
-                ? Optional.of(Octets.wrap(Arrays.copyOf(content.digest.digest(), BYTES)))
+                ? Optional.of(Octets.wrap(Arrays.copyOf(content.digest().digest(), BYTES)))
                 : Optional.empty();
     }
 
@@ -131,13 +138,13 @@ public final class RequestContent {
     }
 
     private RequestContent number(long value) {
-        digest.update(ByteBuffer.allocate(Long.BYTES).putLong(value).flip());
+        digest().update(scratch.putLong(0, value).array());
         return this;
     }
 
     private RequestContent bytes(Slice value) {
         number(value.length());
-        digest.update(value.array(), value.offset(), value.length());
+        digest().update(value.array(), value.offset(), value.length());
         return this;
     }
 

@@ -24,11 +24,9 @@ import java.util.Optional;
 
 /** Seals new objects and passes them to their token or session, which creates them once per request. Thread-safe. */
 final class ObjectPlacement {
-    private static final int UID_BYTES = 16;
-
     private final SessionRegistry registry;
     private final SessionService sessions;
-    private final CryptoModule crypto;
+    private final ObjectUids uids;
     private final Sealer transit;
     private final Sealer kept;
 
@@ -40,7 +38,7 @@ final class ObjectPlacement {
             SessionRegistry registry, SessionService sessions, CryptoModule crypto, Sealer transit, Sealer kept) {
         this.registry = registry;
         this.sessions = sessions;
-        this.crypto = crypto;
+        this.uids = new ObjectUids(crypto);
         this.transit = transit;
         this.kept = kept;
     }
@@ -103,9 +101,7 @@ final class ObjectPlacement {
     }
 
     private NewObject sealed(SlotId slot, Draft draft, Sealer sealer) {
-        byte[] random = new byte[UID_BYTES];
-        crypto.random(random);
-        Octets uid = Octets.wrap(random);
+        Octets uid = uids.next();
         byte[] encoded = AttributesCodec.encode(draft.attributes().toBuilder()
                 .put(AttributeType.UNIQUE_ID, Octets.copyOf(uid.toHex().getBytes(StandardCharsets.US_ASCII)))
                 .build());

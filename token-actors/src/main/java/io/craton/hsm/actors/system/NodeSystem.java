@@ -177,7 +177,10 @@ public final class NodeSystem implements AutoCloseable {
      * therefore agree, and during a rolling change no node allows more than the others.
      */
     public KeyPolicy keyPolicy() {
-        boolean anyStrict = settings.keyPolicy() == KeyPolicy.STRICT;
+        if (settings.keyPolicy() == KeyPolicy.STRICT) {
+            return KeyPolicy.STRICT;
+        }
+        boolean anyStrict = false;
         boolean anyMember = false;
         for (Member member : Cluster.get(system).state().getMembers()) {
             anyMember = true;
