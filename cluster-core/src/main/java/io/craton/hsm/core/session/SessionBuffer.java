@@ -40,6 +40,9 @@ public final class SessionBuffer {
     private long bytes;
     private int openReceipts;
 
+    /** The application's moves when this copy took the session over. An outdated request has fewer. */
+    private long takenOverAt;
+
     /** The write whose outcome is not known yet. It is repeated unchanged, because it may still take effect. */
     private @Nullable Write write;
 
@@ -148,6 +151,7 @@ public final class SessionBuffer {
         if (state.ended() || state.isAheadOf(moves)) {
             return false;
         }
+        takenOverAt = moves;
         SessionEvent event = new SessionEvent.TakenOver(node);
         SessionState hosted = SessionMachine.evolve(state, event);
         SessionState after = state.receipts()
@@ -196,7 +200,7 @@ public final class SessionBuffer {
                 caller.receiptKey().filter(_ -> !(event instanceof SessionEvent.ObjectChanged));
         key.ifPresent(newKey -> append(state.receipts()
                 .map(ReceiptState::issuing)
-                .orElseGet(() -> ReceiptState.first(newKey.get(), caller.moves()))));
+                .orElseGet(() -> ReceiptState.first(newKey.get(), Math.max(takenOverAt, caller.moves())))));
         SessionState evolved = SessionMachine.evolve(state, event);
         SessionState after = state.receipts()
                 .map(receipts -> evolved.with(receipts.changed()))

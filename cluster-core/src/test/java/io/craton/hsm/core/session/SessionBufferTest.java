@@ -82,6 +82,16 @@ final class SessionBufferTest {
     }
 
     @Test
+    void recordsTheMovesOfItsTakeoverEvenIfAnOutdatedRequestChangesItFirst() {
+        assertThat(buffer.takeOver("present", 2)).isTrue();
+        commit();
+
+        startReceipts();
+
+        assertThat(new SessionBuffer(journal, _ -> {}).takeOver("former", 1)).isFalse();
+    }
+
+    @Test
     void neverWritesObjectsThatAreDestroyedBeforeTheWrite() {
         startReceipts();
         for (int i = 0; i < 100; i++) {
