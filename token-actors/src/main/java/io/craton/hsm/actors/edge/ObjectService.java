@@ -225,6 +225,14 @@ final class ObjectService {
     }
 
     private Outcome<PresentedReceipts> restore(Call call, SessionHandle session, List<Receipt> receipts) {
+        EdgeSession copy = registry.residencies().session(session);
+        if (copy != null && copy.application().equals(call.application())) {
+            // Even a stale copy knows that these are committed, so a node without a majority can accept them.
+            CommittedVersion committed = copy.changes().committedVersion();
+            if (receipts.getLast().version() <= committed.version()) {
+                return Outcome.done(new PresentedReceipts(List.of(committed), 0));
+            }
+        }
         Outcome<PresentedReceipts> answer =
                 registry.change(call, session, here -> here.changes().restore(receipts));
         return answer.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))

@@ -152,7 +152,7 @@ final class SessionChanges implements SessionListener {
         });
     }
 
-    private synchronized CommittedVersion committedVersion() {
+    synchronized CommittedVersion committedVersion() {
         return buffer.committedVersion();
     }
 

@@ -213,6 +213,28 @@ class ReceiptTest {
     }
 
     @Test
+    void needsNoMajorityForReceiptsThatItKnowsToBeCommitted() {
+        startReceipts();
+        ObjectHandle object = create(false);
+        done(application.at().ask(application.call(), new HsmRequest.DestroyObject(session, object)));
+        List<Receipt> committed = List.copyOf(receipts);
+        withoutCommit(() -> create(false));
+        cluster.consensus().giveUpMajority("n2");
+        try {
+            application.moveTo("n2");
+
+            assertThat(present(committed).committed())
+                    .singleElement()
+                    .matches(it -> it.version() >= committed.getLast().version());
+            assertRefused(
+                    application.at().ask(application.call(), new HsmRequest.PresentReceipts(receipts)),
+                    Fault.NO_MAJORITY);
+        } finally {
+            cluster.heal("n2");
+        }
+    }
+
+    @Test
     void restoresNothingInAClosedSession() {
         withoutCommit(() -> create(false));
 
