@@ -229,6 +229,22 @@ static void presents_more_receipts_than_fit_into_a_request(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+/* Otherwise a process with more sessions than a node can restore in time would start over at every node. */
+static void keeps_its_progress_when_it_presents_many_sessions(void) {
+    pid_t first = start_node(0, "receipts=1");
+    start_node(1, "receipts=1 minority=2");
+    start_node(2, "receipts=1");
+    CK_SESSION_HANDLE s = begin(3, NULL);
+    change(s, 1, 1);
+    for (unsigned i = 0; i < CH_MAX_PRESENTED_SESSIONS; i++) {
+        change(open_session(), 1, 1);
+    }
+    stop_node(first, SIGKILL);
+    OK(sign(s));
+    CHECK(seen(1, CH_TYPE_PRESENT_RECEIPTS) == 2 && seen(2, NOTE_RECEIPT) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void asks_for_no_receipt_while_its_memory_is_full(void) {
     unsigned most = CH_MAX_HELD_BYTES / CH_MAX_RECEIPT_BYTES;
     pid_t first = start_node(0, "receipts=16384 uncommitted=10000");
@@ -310,6 +326,7 @@ const struct test receipts_tests[] = {
     {"keeps_its_receipts_through_an_outage", keeps_its_receipts_through_an_outage},
     {"counts_a_move_when_it_gives_up_a_change", counts_a_move_when_it_gives_up_a_change},
     {"presents_more_receipts_than_fit_into_a_request", presents_more_receipts_than_fit_into_a_request},
+    {"keeps_its_progress_when_it_presents_many_sessions", keeps_its_progress_when_it_presents_many_sessions},
     {"asks_for_no_receipt_while_its_memory_is_full", asks_for_no_receipt_while_its_memory_is_full},
     {"asks_which_receipts_it_can_drop_when_its_memory_is_full", asks_which_receipts_it_can_drop_when_its_memory_is_full},
     {"receipts_end_with_the_application_and_are_not_inherited", receipts_end_with_the_application_and_are_not_inherited},

@@ -209,8 +209,10 @@ static bool has_room(const struct ch_writer *out, uint32_t count) {
 
 uint32_t ch_receipts_put(struct ch_receipts *receipts, struct ch_receipt_cursor *cursor, struct ch_writer *out) {
     uint32_t count = 0;
+    uint32_t sessions = 0;
     (void)pthread_mutex_lock(&receipts->lock);
-    for (size_t i = index_of(receipts, cursor->session); i < receipts->count && has_room(out, count); i++) {
+    for (size_t i = index_of(receipts, cursor->session); i < receipts->count && sessions < CH_MAX_PRESENTED_SESSIONS && has_room(out, count); i++) {
+        uint32_t before = count;
         const struct ch_held_session *session = &receipts->sessions[i];
         const struct held_receipt *each = session->changed <= cursor->idle_since ? session->first : NULL;
         for (; each != NULL && has_room(out, count); each = each->next) {
@@ -221,6 +223,7 @@ uint32_t ch_receipts_put(struct ch_receipts *receipts, struct ch_receipt_cursor 
                 count++;
             }
         }
+        sessions += count > before;
     }
     (void)pthread_mutex_unlock(&receipts->lock);
     return count;

@@ -18,6 +18,8 @@
 
 /* With this much memory in use, the process asks for no more receipts. Each call in flight may still add one. */
 #define CH_MAX_HELD_BYTES (32U * 1024 * 1024)
+/* Sessions in one request. A node takes each of them over, and a request that times out drops no receipt. */
+#define CH_MAX_PRESENTED_SESSIONS 128U
 
 struct ch_connection;
 struct ch_library;
