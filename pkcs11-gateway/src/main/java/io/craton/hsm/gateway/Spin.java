@@ -47,7 +47,6 @@ final class Spin {
     }
 
     /** Offers the core to other threads in each round. If one takes it, the time runs out, which counts as a miss. */
-    @SuppressWarnings("ThreadPriorityCheck")
     private boolean arrives() throws IOException {
         long start = nanoTime.getAsLong();
         while (requests.available() == 0) {

@@ -180,11 +180,12 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
     }
 
     private void closeStreamsExcept(List<String> receivers) {
-        for (String name : List.copyOf(streams.keySet())) {
+        Map.copyOf(streams).forEach((name, stream) -> {
             if (!receivers.contains(name)) {
-                streams.remove(name).close();
+                streams.remove(name);
+                stream.close();
             }
-        }
+        });
     }
 
     @Override
