@@ -70,10 +70,20 @@ public final class SealedEventSerializer extends SerializerWithStringManifest im
         return typeOf(value).manifest();
     }
 
+    /**
+     * Refuses the snapshot of a session that needs resealing; its actor continues without one. If no node has a copy of
+     * a session, only its older records show that it still needs a former key, and a snapshot would replace them. The
+     * check is here because Pekko's retention cannot skip a snapshot.
+     */
     @Override
     public byte[] toBinary(Object value) {
         PersistedType<?> type = typeOf(value);
-        return seal(type.encodeAny(value), type.manifest());
+        byte[] sealed = seal(type.encodeAny(value), type.manifest());
+        // Checked after sealing, because another key can become active at any time.
+        if (value instanceof SessionState session && setup().needsResealing(session)) {
+            throw new IllegalStateException("a " + type.manifest() + " is not saved until it is resealed");
+        }
+        return sealed;
     }
 
     private byte[] seal(byte[] encoded, String context) {

@@ -4,8 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import io.craton.hsm.actors.token.Resealer;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
@@ -18,12 +20,14 @@ import org.apache.pekko.actor.setup.Setup;
  * write, and the types that it persists besides tokens and sessions.
  */
 public final class SealingSetup extends Setup {
+    private final ClusterKey clusterKey;
     private final Sealer sealer;
     private final Supplier<ClusterLevel> level;
     private final List<PersistedType<?>> more;
 
     /** @param level supplies the current cluster level */
     public SealingSetup(ClusterKey clusterKey, Supplier<ClusterLevel> level, PersistedType<?>... more) {
+        this.clusterKey = clusterKey;
         this.sealer = clusterKey.sealer(Purpose.JOURNAL);
         this.level = level;
         this.more = List.of(more);
@@ -46,6 +50,11 @@ public final class SealingSetup extends Setup {
 
     Sealer sealer() {
         return sealer;
+    }
+
+    /** Whether the cluster key is being replaced, and the session has something that is not under the active key. */
+    boolean needsResealing(SessionState session) {
+        return clusterKey.ids().size() > 1 && new Resealer(clusterKey).count(session) > 0;
     }
 
     boolean allows(Feature feature) {

@@ -22,6 +22,8 @@ import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.Purpose;
+import java.io.IOException;
 import java.io.NotSerializableException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -120,6 +122,35 @@ class SealedEventSerializerTest {
     }
 
     @Test
+    void refusesTheSnapshotOfASessionUntilItIsResealed() throws IOException {
+        try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES])) {
+            SerializerWithStringManifest sealing = serializer(key);
+            assertThat(sealing.toBinary(sessionUnder(key)))
+                    .as("blobs that do not name their key")
+                    .isNotEmpty();
+            key.markBlobs();
+            SessionState before = sessionUnder(key);
+            byte[] bytes = new byte[ClusterKey.BYTES];
+            Arrays.fill(bytes, (byte) 2);
+            ClusterKey.SealedKey next = key.seal(bytes);
+
+            assertThat(key.add(next) && key.activate(next.id())).isTrue();
+
+            assertThatThrownBy(() -> sealing.toBinary(before)).hasMessageContaining("until it is resealed");
+            assertThat(sealing.toBinary(sessionUnder(key))).isNotEmpty();
+        }
+    }
+
+    private static SessionState sessionUnder(ClusterKey key) {
+        SessionHandle handle = SessionHandle.of(new SlotId(3), 9);
+        Octets material = key.sealer(Purpose.OBJECT).seal(new byte[32], UID);
+        StoredObject object = new StoredObject(
+                ObjectHandle.ofSession(handle, 1), Octets.wrap(UID), false, Octets.EMPTY, Optional.of(material));
+        return SessionMachine.evolve(
+                SessionState.fresh(handle), new SessionEvent.ObjectsCreated(new SessionRequest(4), List.of(object)));
+    }
+
+    @Test
     void refusesToPersistAnythingElse() {
         assertThatThrownBy(() -> serializer.toBinary("text")).isInstanceOf(IllegalArgumentException.class);
     }
@@ -202,11 +233,15 @@ class SealedEventSerializerTest {
     private SerializerWithStringManifest serializer(byte keyByte) {
         byte[] key = new byte[ClusterKey.BYTES];
         Arrays.fill(key, keyByte);
+        return serializer(ClusterKey.of(key));
+    }
+
+    private SerializerWithStringManifest serializer(ClusterKey key) {
         ActorSystem system = ActorSystem.create(
                 "sealing",
                 ActorSystemSetup.create(
                         BootstrapSetup.create(com.typesafe.config.ConfigFactory.defaultReference()),
-                        new SealingSetup(ClusterKey.of(key), () -> level)));
+                        new SealingSetup(key, () -> level)));
         systems.add(system);
         Serialization serialization = SerializationExtension.get(system);
         return (SerializerWithStringManifest) serialization.findSerializerFor(INITIALIZED);
