@@ -105,27 +105,38 @@ final class ObjectFinder {
         return new FoundObjects(List.copyOf(page), taken == rest.size());
     }
 
+    /** Searches again if a copy stops. {@link SessionRegistry#awaitCommit} ends this at the deadline. */
     private Outcome<List<ObjectHandle>> findInSessions(Call call, EdgeSession session, Attributes wanted) {
-        return registry.owners(call, session.handle().slot())
-                .flatMap(all -> findAmong(all, call, session, wanted)
-                        .flatMap(found -> onceCertain(found, all, call, session, wanted)));
-    }
-
-    /** The result must not show a change that a crash can still undo. */
-    private Outcome<List<ObjectHandle>> onceCertain(
-            List<ObjectHandle> found, List<EdgeSession> all, Call call, EdgeSession session, Attributes wanted) {
-        for (EdgeSession owner : all) {
-            if (owner.isInDoubt(wanted, call)) {
-                Optional<Outcome<Outcome.Unit>> committed = registry.awaitCommit(owner, call);
-                if (committed.isEmpty()) {
-                    return findInSessions(call, session, wanted);
-                }
-                if (committed.get() instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+        while (true) {
+            switch (registry.owners(call, session.handle().slot())) {
+                case Outcome.Refused<List<EdgeSession>>(Fault fault) -> {
                     return Outcome.refused(fault);
+                }
+                case Outcome.Done<List<EdgeSession>>(List<EdgeSession> all) -> {
+                    Outcome<List<ObjectHandle>> found = findAmong(all, call, session, wanted);
+                    if (!found.isDone()) {
+                        return found;
+                    }
+                    Optional<Outcome<Outcome.Unit>> certain = awaitCertainty(all, call, wanted);
+                    if (certain.isPresent()) {
+                        return certain.get().flatMap(_ -> found);
+                    }
                 }
             }
         }
-        return Outcome.done(found);
+    }
+
+    /** A result must not show a change that a crash can still undo. Empty if a copy stops before the commit. */
+    private Optional<Outcome<Outcome.Unit>> awaitCertainty(List<EdgeSession> all, Call call, Attributes wanted) {
+        for (EdgeSession owner : all) {
+            if (owner.isInDoubt(wanted, call)) {
+                Optional<Outcome<Outcome.Unit>> committed = registry.awaitCommit(owner, call);
+                if (committed.isEmpty() || !committed.get().isDone()) {
+                    return committed;
+                }
+            }
+        }
+        return Optional.of(Outcome.OK);
     }
 
     private Outcome<List<ObjectHandle>> findAmong(

@@ -209,27 +209,43 @@ final class ObjectResolver {
         });
     }
 
+    /** Tries one copy of the owner after another. {@link SessionRegistry#awaitCommit} ends this at the deadline. */
     private Outcome<Grant> sessionObject(Call call, EdgeSession session, ObjectHandle handle) {
-        return switch (registry.owner(call, session.handle().slot(), handle)) {
+        while (true) {
+            switch (readyOwner(call, session, handle)) {
+                case Outcome.Refused<EdgeSession>(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case Outcome.Done<EdgeSession>(EdgeSession owner) -> {
+                    Optional<Outcome<Grant>> answer = certainObject(call, owner, handle);
+                    if (answer.isPresent()) {
+                        return answer.get();
+                    }
+                }
+            }
+        }
+    }
+
+    private Outcome<EdgeSession> readyOwner(Call call, EdgeSession session, ObjectHandle handle) {
+        Outcome<EdgeSession> found = registry.owner(call, session.handle().slot(), handle);
+        return switch (found) {
             case Outcome.Refused<EdgeSession>(Fault fault) ->
                 Outcome.refused(fault == Fault.SESSION_HANDLE_INVALID ? Fault.OBJECT_HANDLE_INVALID : fault);
             case Outcome.Done<EdgeSession>(EdgeSession owner) ->
                 owner.ready().state() == Future.State.SUCCESS && !owner.isAheadOf(call)
-                        ? certainObject(call, session, owner, handle)
-                        : registry.awaitReady(owner, call)
-                                .flatMap(ready -> certainObject(call, session, ready, handle));
+                        ? found
+                        : registry.awaitReady(owner, call);
         };
     }
 
-    /** An answer must not show a change that a crash can still undo. */
-    private Outcome<Grant> certainObject(Call call, EdgeSession session, EdgeSession owner, ObjectHandle handle) {
+    /** An answer must not show a change that a crash can still undo. Empty if the copy stops before the commit. */
+    private Optional<Outcome<Grant>> certainObject(Call call, EdgeSession owner, ObjectHandle handle) {
         Optional<EdgeObject> object = owner.object(handle);
         if (!owner.changes().isInDoubt(handle, call)) {
-            return ownedObject(call, owner, object);
+            return Optional.of(ownedObject(call, owner, object));
         }
         return registry.awaitCommit(owner, call)
-                .map(committed -> committed.flatMap(_ -> ownedObject(call, owner, object)))
-                .orElseGet(() -> sessionObject(call, session, handle));
+                .map(committed -> committed.flatMap(_ -> ownedObject(call, owner, object)));
     }
 
     private Outcome<Grant> ownedObject(Call call, EdgeSession owner, Optional<EdgeObject> object) {

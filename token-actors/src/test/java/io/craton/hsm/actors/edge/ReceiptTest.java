@@ -31,11 +31,16 @@ import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionLimits;
 import java.io.IOException;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -276,6 +281,49 @@ class ReceiptTest {
                 Fault.DEVICE_ERROR);
         assertRefused(application.at().ask(application.call(), read), Fault.OBJECT_HANDLE_INVALID);
         assertThat(application.find(session, inSessions())).isEmpty();
+    }
+
+    @Test
+    void retriesAStoppedCopyWithoutRecursion() throws Exception {
+        ObjectHandle object = create(false);
+        withoutCommit(() -> {});
+        Call destruction = accepting();
+        done(application.at().ask(destruction, new HsmRequest.DestroyObject(session, object)));
+        List<HsmRequest<?>> reads = List.of(
+                new HsmRequest.GetPublicAttributes(session, object),
+                new HsmRequest.FindObjects(session, Template.of(inSessions()), FoundObjects.START, 1));
+
+        try (AutoCloseable _ = stoppedButStillOpen()) {
+            for (HsmRequest<?> read : reads) {
+                FutureTask<Outcome<?>> answer =
+                        new FutureTask<>(() -> application.at().ask(concurrentWith(destruction), read));
+                Thread caller = Thread.ofPlatform().start(answer);
+                do {
+                    assertThat(Arrays.stream(caller.getStackTrace())
+                                    .filter(frame -> frame.getClassName().matches(".*Object(Resolver|Finder)"))
+                                    .count())
+                            .isLessThan(20);
+                } while (!caller.join(Duration.ofMillis(10)));
+                assertRefused(answer.get(), Fault.DEVICE_ERROR);
+            }
+        }
+    }
+
+    /** Prolongs the moment in which a copy has stopped writing, and calls still find it. */
+    private AutoCloseable stoppedButStillOpen() throws ReflectiveOperationException {
+        Field registry = ResealingService.class.getDeclaredField("registry");
+        Field phase = SessionChanges.class.getDeclaredField("phase");
+        AccessibleObject.setAccessible(new Field[] {registry, phase}, true);
+        Residencies residencies = ((SessionRegistry) registry.get(cluster.sealing(application.node()))).residencies();
+        SessionChanges changes =
+                Objects.requireNonNull(residencies.session(session)).changes();
+        Object serving = phase.get(changes);
+        Object stopped = Arrays.stream(phase.getType().getEnumConstants())
+                .filter(each -> each.toString().equals("STOPPED"))
+                .findFirst()
+                .orElseThrow();
+        phase.set(changes, stopped);
+        return () -> phase.set(changes, serving);
     }
 
     private Call concurrentWith(Call unanswered) {
