@@ -128,6 +128,19 @@ static void forgets_what_is_pending_with_its_session(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void counts_no_move_when_it_abandons_a_pending_function(void) {
+    char options[48];
+    CK_OBJECT_HANDLE key = 0;
+    snprintf(options, sizeof options, "receipts=100 holds=%u", CH_TYPE_GENERATE_KEY);
+    start_node(0, options);
+    CK_SESSION_HANDLE s = begin_asynchronous(1), other = open_session();
+    CHECK_RV(p11->C_GenerateKey(s, &aes, NULL, 0, &key), CKR_PENDING);
+    OK(p11->C_CloseSession(s));
+    OK(sign(other));
+    CHECK(last_sequence(0, CH_TYPE_HANDSHAKE) == 0);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void hands_a_result_on_to_another_process(void) {
     CK_BYTE signature[64], joined[64] = {0};
     CK_ULONG size = sizeof signature, id = 0;
@@ -165,6 +178,7 @@ const struct test async_tests[] = {
     {"signs_into_the_buffer_that_was_given", signs_into_the_buffer_that_was_given},
     {"goes_to_another_node_with_a_pending_function", goes_to_another_node_with_a_pending_function},
     {"forgets_what_is_pending_with_its_session", forgets_what_is_pending_with_its_session},
+    {"counts_no_move_when_it_abandons_a_pending_function", counts_no_move_when_it_abandons_a_pending_function},
     {"hands_a_result_on_to_another_process", hands_a_result_on_to_another_process},
     {NULL, NULL},
 };

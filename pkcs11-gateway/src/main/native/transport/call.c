@@ -413,6 +413,7 @@ CK_RV ch_call_send(struct ch_call *call, enum ch_effort effort, uint32_t slot) {
 
 CK_RV ch_call_start(struct ch_call *call, struct ch_attempt *attempt) {
     CK_RV rv = prepare(attempt, call, CH_LONG);
+    attempt->is_asynchronous = true;
     attempt->polled = ch_now();
     return rv;
 }

@@ -52,6 +52,7 @@ struct ch_attempt {
     unsigned long long receipt_route; /* of the latest attempt that carried it */
     unsigned probes;   /* successful probes of the node while this connection is silent */
     unsigned max_probes;       /* probes after which the request is resent on a new connection */
+    bool is_asynchronous;
     /* For asynchronous calls: when the call was last polled, and when its node was last known to be alive. */
     uint64_t polled;
     uint64_t probed;

@@ -34,10 +34,13 @@ static bool may_get_receipt(uint16_t type) {
     }
 }
 
-/* The reply to CloseSession has no receipt, but says that those of the session can be dropped. */
+/*
+ * The reply to CloseSession has no receipt, but says that those of the session can be dropped. An asynchronous call can
+ * be abandoned at any time. With a receipt that would count as a move, which disturbs all other sessions.
+ */
 bool ch_wants_receipt(const struct ch_attempt *attempt) {
     const struct ch_call *call = attempt->call;
-    return attempt->connection->presence != 0
+    return attempt->connection->presence != 0 && !attempt->is_asynchronous
         && (call->type == CH_TYPE_CLOSE_SESSION || (may_get_receipt(call->type) && !ch_receipts_are_full(&call->library->receipts)));
 }
 
