@@ -17,6 +17,7 @@
  *   late=N          delays every Nth request
  *   named=1         advertises the gateways currently listed in the file SOCKET.named, one per line
  *   parks=N         parks every session, and resumes all (1) or none (2); otherwise it knows neither request
+ *                   with 3 it resumes none, and answers CloseSession as if the session had expired
  *   sessions=N      allows N open sessions
  *   approved=1      reports approved mode
  *   absent=1        slot 0 reports that its token is not present
@@ -390,6 +391,9 @@ static CK_RV answer_sessions(struct exchange *x) {
         struct ch_open_session_reply reply = {.session = x->sequence << 8 | request.slot};
         ch_put_open_session_reply(&x->body, &reply);
     } else if (x->type == CH_TYPE_CLOSE_SESSION) {
+        if (parks == 3) {
+            return CKR_SESSION_HANDLE_INVALID;
+        }
         open_sessions--;
         ch_put_u16(&x->body, 0);
     } else if (x->type == CH_TYPE_SESSION_INFO) {

@@ -105,6 +105,47 @@ static void keeps_only_receipts_that_are_not_committed(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void *close_all(void *unused) {
+    (void)unused;
+    OK(p11->C_CloseAllSessions(0));
+    return NULL;
+}
+
+static void drops_the_receipts_of_sessions_that_were_open_before_all_were_closed(void) {
+    CK_SESSION_HANDLE elsewhere = 0;
+    pid_t first = start_holding(0, "receipts=100", CH_TYPE_CLOSE_ALL_SESSIONS);
+    start_node(1, "receipts=100");
+    change(begin(2, NULL), 1, 4);
+    OK(p11->C_OpenSession(1, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &elsewhere));
+    change(elsewhere, 1, 2);
+    pthread_t other = meanwhile(close_all, NULL);
+    await_seen(0, CH_TYPE_CLOSE_ALL_SESSIONS, 1);
+    change(open_session(), 1, 1);
+    release();
+    (void)pthread_join(other, NULL);
+    stop_node(first, SIGKILL);
+    OK(sign(elsewhere));
+    CHECK(seen(1, NOTE_RECEIPT) == 3);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void drops_the_receipts_of_a_parked_session_only_when_it_has_expired(void) {
+    pid_t first = start_node(0, "receipts=100 parks=3");
+    start_node(1, "receipts=100");
+    CK_SESSION_HANDLE s = begin(2, NULL);
+    CK_SESSION_HANDLE expired = open_session();
+    change(expired, 1, 2);
+    OK(p11->C_CloseSession(expired));
+    CK_SESSION_HANDLE parked = open_session();
+    change(parked, 1, 1);
+    OK(p11->C_CloseSession(parked));
+    CHECK(seen(0, CH_TYPE_PARK_SESSION) == 2 && seen(0, CH_TYPE_CLOSE_SESSION) == 1);
+    stop_node(first, SIGKILL);
+    OK(sign(s));
+    CHECK(seen(1, NOTE_RECEIPT) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void sends_no_request_of_any_thread_before_its_receipts(void) {
     CK_SESSION_HANDLE sessions[THREADS];
     pthread_t threads[THREADS];
@@ -317,6 +358,8 @@ const struct test receipts_tests[] = {
     {"presents_its_receipts_in_order_after_a_move", presents_its_receipts_in_order_after_a_move},
     {"presents_its_receipts_after_a_restart_of_its_only_node", presents_its_receipts_after_a_restart_of_its_only_node},
     {"keeps_only_receipts_that_are_not_committed", keeps_only_receipts_that_are_not_committed},
+    {"drops_the_receipts_of_sessions_that_were_open_before_all_were_closed", drops_the_receipts_of_sessions_that_were_open_before_all_were_closed},
+    {"drops_the_receipts_of_a_parked_session_only_when_it_has_expired", drops_the_receipts_of_a_parked_session_only_when_it_has_expired},
     {"sends_no_request_of_any_thread_before_its_receipts", sends_no_request_of_any_thread_before_its_receipts},
     {"discards_a_receipt_from_a_node_it_has_left", discards_a_receipt_from_a_node_it_has_left},
     {"repeats_a_logout_that_a_node_it_has_left_answers", repeats_a_logout_that_a_node_it_has_left_answers},

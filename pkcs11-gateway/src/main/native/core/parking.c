@@ -37,7 +37,11 @@ static CK_RV request_close(struct ch_library *library, uint32_t slot, uint64_t h
     struct ch_close_session_request request = {.session = handle};
     ch_call_begin(&call, library, CH_TYPE_CLOSE_SESSION);
     ch_put_close_session_request(&call.out, &request);
-    return ch_call_finish(&call, effort, slot);
+    CK_RV rv = ch_call_finish(&call, effort, slot);
+    if (rv == CKR_SESSION_HANDLE_INVALID) {
+        ch_receipts_drop_session(&library->receipts, handle); /* only a successful reply says so itself */
+    }
+    return rv;
 }
 
 /* Never repeated: the first node would close the session a second later, even if it was resumed at another one. */

@@ -289,6 +289,8 @@ CK_RV C_CloseAllSessions(CK_SLOT_ID slot) {
     if (library == NULL) {
         return CKR_CRYPTOKI_NOT_INITIALIZED;
     }
+    /* A session that another thread opens from here on may stay open in the cluster, and needs its receipts. */
+    uint64_t mark = ch_receipts_mark(&library->receipts);
     CK_RV rv = CKR_SLOT_ID_INVALID;
     if (slot < CH_MAX_SLOTS) {
         struct ch_call call;
@@ -301,6 +303,7 @@ CK_RV C_CloseAllSessions(CK_SLOT_ID slot) {
     if (rv == CKR_OK) {
         ch_slot_changed(&library->slots, (uint32_t)slot);
         forget_all(&library->sessions, (uint32_t)slot);
+        ch_receipts_drop_slot(&library->receipts, (uint32_t)slot, mark);
     }
     ch_leave(library);
     return rv;

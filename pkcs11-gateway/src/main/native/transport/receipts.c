@@ -6,6 +6,8 @@
 #include "library.h"
 
 #define FIRST_CAPACITY 16
+/* The low byte of a session handle is its slot. */
+#define SLOT_MASK 0xffU
 
 struct held_receipt {
     struct held_receipt *next; /* of a higher version */
@@ -16,6 +18,7 @@ struct held_receipt {
 
 struct ch_held_session {
     uint64_t handle;
+    uint64_t mark;    /* of the receipts when this entry was added */
     uint64_t changed; /* when the latest receipt arrived */
     struct held_receipt *first;
     struct held_receipt *last;
@@ -124,7 +127,7 @@ static struct ch_held_session *session_of(struct ch_receipts *receipts, uint64_t
     }
     struct ch_held_session *session = &receipts->sessions[at];
     memmove(session + 1, session, (receipts->count++ - at) * sizeof *session);
-    *session = (struct ch_held_session){.handle = handle};
+    *session = (struct ch_held_session){.handle = handle, .mark = receipts->mark++};
     return session;
 }
 
@@ -200,6 +203,34 @@ void ch_receipts_drop(struct ch_receipts *receipts, const struct ch_committed_ve
         drop(receipts, &each);
         (void)pthread_mutex_unlock(&receipts->lock);
     }
+}
+
+void ch_receipts_drop_session(struct ch_receipts *receipts, uint64_t handle) {
+    (void)pthread_mutex_lock(&receipts->lock);
+    drop(receipts, &(struct ch_committed_version){handle, UINT64_MAX});
+    (void)pthread_mutex_unlock(&receipts->lock);
+}
+
+uint64_t ch_receipts_mark(struct ch_receipts *receipts) {
+    (void)pthread_mutex_lock(&receipts->lock);
+    uint64_t mark = receipts->mark;
+    (void)pthread_mutex_unlock(&receipts->lock);
+    return mark;
+}
+
+void ch_receipts_drop_slot(struct ch_receipts *receipts, uint32_t slot, uint64_t mark) {
+    size_t kept = 0;
+    (void)pthread_mutex_lock(&receipts->lock);
+    for (size_t i = 0; i < receipts->count; i++) {
+        struct ch_held_session *session = &receipts->sessions[i];
+        if ((session->handle & SLOT_MASK) == slot && session->mark < mark) {
+            drop_up_to(receipts, session, UINT64_MAX);
+        } else {
+            receipts->sessions[kept++] = *session;
+        }
+    }
+    receipts->count = kept;
+    (void)pthread_mutex_unlock(&receipts->lock);
 }
 
 /* A frame has room for one more receipt after CH_MAX_DATA_BYTES. */

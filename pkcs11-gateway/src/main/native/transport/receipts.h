@@ -30,6 +30,7 @@ struct ch_receipts {
     struct ch_held_session *sessions; /* ordered by handle; each has at least one receipt */
     size_t count;
     size_t capacity;
+    uint64_t mark; /* increases with each entry that is added to sessions */
     atomic_size_t bytes;
     /* The current generation, 0 before the first, and the route and presence that it stands for. */
     uint64_t generation;
@@ -69,6 +70,12 @@ void ch_receipts_presented(struct ch_receipts *receipts, const struct ch_connect
  */
 bool ch_receipts_keep(struct ch_library *library, const struct ch_connection *connection, const struct ch_receipt_list *issued);
 void ch_receipts_drop(struct ch_receipts *receipts, const struct ch_committed_version_list *committed);
+/* Call only for a session that has ended in the cluster. */
+void ch_receipts_drop_session(struct ch_receipts *receipts, uint64_t handle);
+/* The present moment, for ch_receipts_drop_slot. */
+uint64_t ch_receipts_mark(struct ch_receipts *receipts);
+/* Drops the receipts of the slot's sessions that already had some at the mark. */
+void ch_receipts_drop_slot(struct ch_receipts *receipts, uint32_t slot, uint64_t mark);
 /* Encodes the receipts after the cursor, as many as fit into one request, and advances it. Returns their number. */
 uint32_t ch_receipts_put(struct ch_receipts *receipts, struct ch_receipt_cursor *cursor, struct ch_writer *out);
 
