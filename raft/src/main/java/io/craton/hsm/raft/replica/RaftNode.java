@@ -261,6 +261,11 @@ public final class RaftNode implements AutoCloseable {
         return new RecordPurge(replica(group), outdated);
     }
 
+    /** Tests hold its monitor to silence this node. */
+    SharedHeartbeats heartbeats() {
+        return server.heartbeats();
+    }
+
     /** @throws IllegalArgumentException when this node has no such group */
     public GroupReplica replica(GroupId group) {
         GroupReplica replica = replicas.get(group);

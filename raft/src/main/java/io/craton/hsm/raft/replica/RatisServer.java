@@ -223,6 +223,10 @@ final class RatisServer implements AutoCloseable {
                 : settings.peers().stream().map(PeerRecords::of).toList();
     }
 
+    SharedHeartbeats heartbeats() {
+        return heartbeats;
+    }
+
     /** Begins the work of every heartbeat interval. {@code check} is part of it, and must not block. */
     void startHeartbeats(Runnable check) {
         GroupMembers members =

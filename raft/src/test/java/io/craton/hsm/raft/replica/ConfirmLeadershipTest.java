@@ -34,7 +34,7 @@ class ConfirmLeadershipTest {
         assertThat(confirm(leader)).failsWithin(PATIENCE);
     }
 
-    /** Like a pause: the leader sends no heartbeats, and cannot step down while the test holds its monitor. */
+    /** Like a pause: the leader sends no heartbeats, and cannot step down while the test holds its monitors. */
     @Test
     void confirmsNothingOnALeaderThatHasNotNoticedItsSuccessor() {
         RaftNode leader = awaitChecksWithoutEntries();
@@ -45,7 +45,9 @@ class ConfirmLeadershipTest {
                 GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
                 (sender, _, _) -> sender.toString().equals(leader.name()) && resumed.join());
         try {
-            stale = confirmAfterAnElection(leader, term);
+            synchronized (leader.heartbeats()) {
+                stale = confirmAfterAnElection(leader, term);
+            }
         } finally {
             resumed.complete(true);
             CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
