@@ -125,6 +125,17 @@ public final class SearchLedger {
         return true;
     }
 
+    /** Runs {@code action} when the changes that are held now have been resumed; at once if there are none. */
+    public void afterHeldChanges(Runnable action) {
+        if (held.isEmpty()) {
+            action.run();
+        } else {
+            Set<Long> topics = new HashSet<>();
+            held.forEach(it -> topics.addAll(it.topics()));
+            held.add(new Held(topics, action));
+        }
+    }
+
     /** The owner's state includes all changes that were admitted. */
     public void written() {
         isWriting = false;

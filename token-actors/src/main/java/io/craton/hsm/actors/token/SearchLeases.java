@@ -76,6 +76,11 @@ final class SearchLeases {
         return topics;
     }
 
+    /** See {@link SearchLedger#afterHeldChanges}. */
+    void afterHeldChanges(Runnable action) {
+        ledger.afterHeldChanges(action);
+    }
+
     /** All admitted events are committed. */
     void written() {
         ledger.written();

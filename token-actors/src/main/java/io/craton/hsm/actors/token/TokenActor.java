@@ -442,9 +442,16 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             reads.askAgain(replyTo);
         }
 
+        /** The sessions that prevent an initialisation may belong to an application whose end is being held back. */
         @Override
         public void change(TokenCommand command, BiConsumer<TokenState, Decided> next) {
-            enqueue(command, next);
+            enqueue(command, (state, decided) -> {
+                if (decided.decision().equals(Decision.refused(Fault.SESSION_EXISTS))) {
+                    searches.afterHeldChanges(() -> enqueue(command, next));
+                } else {
+                    next.accept(state, decided);
+                }
+            });
         }
 
         @Override

@@ -130,6 +130,25 @@ class CachedSearchTest {
         assertThat(find(label)).containsExactly(object);
     }
 
+    /** The end of an application is not acknowledged, and waits like any change of a login. */
+    @Test
+    void anInitialisationDoesNotOvertakeTheEndOfAnApplication() {
+        SlotId own = cluster.freshSlot();
+        writer.initToken(own);
+        for (String leader : List.of("n2", "n3", "n1")) {
+            TestApplication tool = new TestApplication(cluster, leader);
+            done(tool.login(tool.open(own), Role.SECURITY_OFFICER, TestApplication.SO_PIN));
+            TestApplication next = new TestApplication(cluster, leader);
+
+            // A new leader holds back the changes of logins.
+            cluster.consensus().lead(leader);
+            done(next.at().ask(next.call(), new HsmRequest.GetToken(own)));
+            tool.at().applicationEnded(tool.id());
+
+            next.initToken(own);
+        }
+    }
+
     @Test
     void showsACreationByTheNextLeaderAtOnce() {
         cache(label);
