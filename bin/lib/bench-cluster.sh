@@ -88,7 +88,8 @@ processor_shares() { # SAMPLE SAMPLE
 # of the time, because the JIT compilers need processor time too.
 warm_up_nodes() {
     local deadline before rate compiling step=0
-    local mix=(sessinfo opensess ecdsa ecgen unwrap:64 derive:64 token-ecgen)
+    # Token keys have their own step: in the mix, their commits would leave the other operations too few calls.
+    local mix=(sessinfo opensess ecdsa ecgen unwrap:64 derive:64)
     warmth="The nodes were not warmed up."
     [ "$warm_up" != 0 ] || return 0
     fill_tokens 10
