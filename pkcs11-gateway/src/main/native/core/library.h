@@ -37,6 +37,7 @@ struct ch_library {
     struct ch_config config;
     struct ch_identity identity;
     struct ch_connection connections[CH_MAX_CONNECTIONS];
+    atomic_uint starving; /* the number of threads that have long waited for a connection */
     struct ch_gateways gateways;
     struct ch_receipts receipts;
     /* Addresses of remote gateways, by gateway index, and the TLS context. NULL unless certificates are configured. */

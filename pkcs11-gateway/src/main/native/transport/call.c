@@ -209,6 +209,18 @@ static enum ch_transfer transmit(struct ch_attempt *attempt) {
     return ch_connection_send(attempt->connection, call->out.data, call->out.size);
 }
 
+/*
+ * Nodes keep the results of a limited number of changes, and refuse a request that is older than all of them. A call that
+ * was overtaken while it waited for a connection therefore takes a new number. Its bound in in_flight stays valid.
+ */
+static void renumber_if_overtaken(struct ch_attempt *attempt) {
+    struct ch_library *library = attempt->call->library;
+    if (!attempt->was_sent && atomic_load(&library->sequence) - attempt->sequence > CH_MAX_CONNECTIONS) {
+        attempt->sequence = atomic_fetch_add(&library->sequence, 1) + 1;
+        patch_u64(&attempt->call->out, SEQUENCE_AT, attempt->sequence);
+    }
+}
+
 /* Sends the request on an exclusive connection. attempt->connection is NULL afterwards if no node was reachable. */
 static enum ch_transfer send_request(struct ch_attempt *attempt) {
     struct ch_library *library = attempt->call->library;
@@ -222,7 +234,12 @@ static enum ch_transfer send_request(struct ch_attempt *attempt) {
         atomic_store(&library->outage, false);
     }
     enum ch_transfer presented = ch_present_receipts(attempt);
-    return presented == CH_DONE ? transmit(attempt) : presented;
+    if (presented != CH_DONE) {
+        return presented;
+    }
+    renumber_if_overtaken(attempt);
+    attempt->was_sent = true;
+    return transmit(attempt);
 }
 
 static bool matches_request(struct ch_attempt *attempt) {

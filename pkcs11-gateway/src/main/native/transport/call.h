@@ -37,6 +37,7 @@ struct ch_attempt {
     uint64_t latest; /* hard limit for extensions of the deadline */
     uint64_t cutoff; /* if no node is reachable, the call ends this many milliseconds before the deadline */
     uint64_t sequence;
+    bool was_sent;  /* a node may have seen the sequence, so it must not change */
     unsigned entry; /* index into in_flight */
     uint64_t pause;
     struct ch_connection *connection; /* while a reply is awaited */

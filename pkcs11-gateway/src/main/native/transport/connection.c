@@ -17,6 +17,8 @@
 
 /* Size of the length prefix of each frame. */
 #define PREFIX 4
+/* After this many polls of a millisecond, a thread that waits for a connection goes before the others. */
+#define STARVING_POLLS 200
 
 void ch_connections_init(struct ch_connection *connections) {
     for (unsigned i = 0; i < CH_MAX_CONNECTIONS; i++) {
@@ -161,23 +163,35 @@ struct ch_connection *ch_connection_idle(struct ch_library *library) {
     return connection;
 }
 
-static struct ch_connection *claim_entry(struct ch_library *library, uint64_t deadline) {
+static struct ch_connection *claim_free(struct ch_library *library) {
     unsigned first = first_index();
+    struct ch_connection *connection = claim_any(library, first, CH_IDLE);
+    return connection == NULL ? claim_any(library, first, CH_EMPTY) : connection;
+}
+
+/*
+ * Nothing signals a release, so a thread polls while all connections are busy. A thread that makes calls in a loop would
+ * always get its own connection back first, so it stands back while another one is starving.
+ */
+static struct ch_connection *claim_entry(struct ch_library *library, uint64_t deadline) {
+    struct ch_connection *connection = NULL;
+    unsigned polls = 0;
     while (!ch_closing(library)) {
-        struct ch_connection *connection = claim_any(library, first, CH_IDLE);
-        if (connection == NULL) {
-            connection = claim_any(library, first, CH_EMPTY);
+        if (polls >= STARVING_POLLS || atomic_load_explicit(&library->starving, memory_order_relaxed) == 0) {
+            connection = claim_free(library);
         }
-        if (connection != NULL) {
-            return connection;
-        }
-        if (ch_now() >= deadline) {
+        if (connection != NULL || ch_now() >= deadline) {
             break;
         }
-        /* All connections are busy. Nothing signals a release, so poll. */
+        if (++polls == STARVING_POLLS) {
+            (void)atomic_fetch_add(&library->starving, 1);
+        }
         (void)ch_pause(library, 1);
     }
-    return NULL;
+    if (polls >= STARVING_POLLS) {
+        (void)atomic_fetch_sub(&library->starving, 1);
+    }
+    return connection;
 }
 
 /*
