@@ -51,7 +51,9 @@ stage_demo() {
     install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
     rm "$root"/bin/lib/bench-*.sh
     install -m 644 -t "$root/bin/lib" "$sources/layout.sh"
-    install -D -s -m 755 -t "$root/demo" "$native"/craton-{token,load}
+    install -D -s -m 755 -t "$root/demo" "$native/craton-token"
+    # An older build, given with --build, has no workload for the training.
+    [ ! -e "$native/craton-load" ] || install -s -m 755 -t "$root/demo" "$native/craton-load"
     install -s -m 644 -t "$root/demo" "$native/libcraton_hsm.so"
     write_integrity_files "$root/demo/libcraton_hsm.so"
 }
