@@ -20,7 +20,7 @@
 #define MAX_KEYS 10000000
 #define MAX_SECONDS 3600
 #define DEFAULT_SIZE 32
-/* Changes that wait at the same time share a log entry, so many threads fill a token much faster than a few. */
+/* Concurrent changes share one log entry, so more threads fill a token faster. */
 #define KEYS_PER_FILLER 100
 #define MAX_FILLERS 128
 /* How long a thread stays with one of several operations. */

@@ -13,7 +13,7 @@ struct ch_spin {
     uint32_t pause;   /* the number of waits that will not poll */
 };
 
-/* Returns when fd is readable, after limit_us, or at once if polling has recently been in vain. */
+/* Returns when fd is readable, after limit_us, or at once during a pause after a miss. */
 void ch_spin(struct ch_spin *spin, int fd, uint32_t limit_us);
 
 #endif

@@ -34,7 +34,7 @@ final class Spin {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns when bytes are available, after {@link #LIMIT_NANOS}, or at once if polling has recently been in vain. */
+    /** Returns when bytes are available, after {@link #LIMIT_NANOS}, or at once during a pause after a miss. */
     void await() throws IOException {
         if (pause > 0) {
             pause--;

@@ -76,7 +76,7 @@ class SpinTest {
         }
     }
 
-    /** The JDK does not promise this, and without it the gateway would poll in vain. */
+    /** The JDK does not promise this, and without it polling would never see a request. */
     @Test
     void aUnixSocketReportsItsAvailableBytes(@TempDir Path directory) throws IOException {
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(directory.resolve("s"));
