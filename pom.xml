@@ -65,6 +65,7 @@
     <palantir.version>2.103.0</palantir.version>
     <pcollections.version>5.0.0</pcollections.version>
     <pekko.version>1.7.0</pekko.version>
+    <axe-core.version>4.11.3</axe-core.version>
     <playwright.version>1.62.0</playwright.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- The last release whose program for Linux is published. -->
@@ -335,6 +336,11 @@
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>playwright</artifactId>
         <version>${playwright.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>playwright</artifactId>
+        <version>${axe-core.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
