@@ -1,0 +1,128 @@
+package io.craton.hsm.core.access;
+
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.Attributes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The grants and rate limits of an application. Grants add up, and nothing else is permitted. Immutable. */
+public final class AccessPolicy {
+    public static final int MAX_GRANTS = 64;
+
+    /** The policy of a new or revoked application. */
+    public static final AccessPolicy NONE = new AccessPolicy(List.of(), Rates.UNLIMITED);
+
+    public static final AccessPolicy UNRESTRICTED = unrestricted(Grant.ALL_SLOTS);
+
+    private final List<Grant> grants;
+    private final Rates rates;
+    private final long slots;
+
+    /** The slots in which every object is granted, whatever the operation. */
+    private final long openSlots;
+
+    /** The slots in which every operation is granted on every object. */
+    private final long unrestrictedSlots;
+
+    /** @throws IllegalArgumentException if there are more than {@link #MAX_GRANTS} different grants */
+    public AccessPolicy(List<Grant> grants, Rates rates) {
+        this.grants = grants.stream().distinct().toList();
+        if (this.grants.size() > MAX_GRANTS) {
+            throw new IllegalArgumentException("an application can have at most " + MAX_GRANTS + " grants");
+        }
+        this.rates = rates;
+        this.slots = grants.stream().mapToLong(Grant::slots).reduce(0, (a, b) -> a | b);
+        long any = 0;
+        long every = Grant.ALL_SLOTS;
+        for (Right right : Right.values()) {
+            long granted = grants.stream()
+                    .filter(grant -> grant.keys().isEmpty() && grant.rights().contains(right))
+                    .mapToLong(Grant::slots)
+                    .reduce(0, (a, b) -> a | b);
+            any |= granted;
+            every &= granted;
+        }
+        this.openSlots = any;
+        this.unrestrictedSlots = every;
+    }
+
+    /** All operations on all objects of these slots, without a rate limit. */
+    public static AccessPolicy unrestricted(long slots) {
+        return slots == 0 ? NONE : new AccessPolicy(List.of(Grant.everything(slots)), Rates.UNLIMITED);
+    }
+
+    public List<Grant> grants() {
+        return grants;
+    }
+
+    public Rates rates() {
+        return rates;
+    }
+
+    /** The slots that the application sees, in the form of {@link Grant#slots}. */
+    public long slots() {
+        return slots;
+    }
+
+    public boolean sees(SlotId slot) {
+        return Grant.has(slots, slot);
+    }
+
+    /** Whether no object of the slot is hidden. */
+    public boolean seesAllObjects(SlotId slot) {
+        return Grant.has(openSlots, slot);
+    }
+
+    /** Whether the grants refuse nothing in the slot. */
+    public boolean isUnrestricted(SlotId slot) {
+        return Grant.has(unrestrictedSlots, slot);
+    }
+
+    /** Whether a grant permits the operation on a token object. */
+    public boolean permits(Right right, SlotId slot, Attributes object) {
+        for (int i = 0; i < grants.size(); i++) {
+            Grant grant = grants.get(i);
+            if (grant.rights().contains(right) && grant.selects(slot, object)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a grant permits the operation on any object of the slot. */
+    public boolean permitsAny(Right right, SlotId slot) {
+        for (int i = 0; i < grants.size(); i++) {
+            Grant grant = grants.get(i);
+            if (grant.rights().contains(right) && grant.covers(slot)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a grant applies to a token object, whatever its operations. */
+    public boolean selects(SlotId slot, Attributes object) {
+        for (int i = 0; i < grants.size(); i++) {
+            if (grants.get(i).selects(slot, object)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof AccessPolicy that && grants.equals(that.grants) && rates.equals(that.rates);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * grants.hashCode() + rates.hashCode();
+    }
+
+    /** Omits the grants, because they contain labels. */
+    @Override
+    public String toString() {
+        return "AccessPolicy[" + grants.size() + " grants, " + rates.describe() + "]";
+    }
+}

@@ -1,0 +1,103 @@
+package io.craton.hsm.core.access;
+
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.Attributes;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Permits operations on the token objects of some slots. Grants with the same meaning are equal.
+ *
+ * @param slots bit {@code n} is slot {@code n}; or {@link #ALL_SLOTS}
+ * @param keys the conditions that an object must all meet; empty for all objects
+ */
+public record Grant(long slots, List<KeyCondition> keys, Set<Right> rights) {
+    public static final long ALL_SLOTS = -1;
+    public static final int MAX_CONDITIONS = 8;
+
+    public Grant {
+        if (slots == 0 || rights.isEmpty()) {
+            throw new IllegalArgumentException("a grant needs a slot and an operation");
+        }
+        if (keys.size() > MAX_CONDITIONS
+                || keys.stream().map(KeyCondition::type).distinct().count() < keys.size()) {
+            throw new IllegalArgumentException(
+                    "a grant can select keys by at most " + MAX_CONDITIONS + " attributes, each named once");
+        }
+        if (rights.contains(Right.SO) && !keys.isEmpty()) {
+            throw new IllegalArgumentException("the operation so applies to the whole token, and needs keys=all");
+        }
+        keys = keys.stream().sorted(Comparator.comparing(KeyCondition::type)).toList();
+        rights = Collections.unmodifiableSet(EnumSet.copyOf(rights));
+    }
+
+    /** All operations on all objects of these slots. */
+    public static Grant everything(long slots) {
+        return new Grant(slots, List.of(), EnumSet.allOf(Right.class));
+    }
+
+    /** @throws IllegalArgumentException if a number is not that of a slot */
+    public static long slotBits(Collection<Integer> slots) {
+        long bits = 0;
+        for (int slot : slots) {
+            if (slot < 0 || slot >= Long.SIZE) {
+                throw new IllegalArgumentException("a slot must be from 0 to " + (Long.SIZE - 1) + ", not " + slot);
+            }
+            bits |= 1L << slot;
+        }
+        return bits;
+    }
+
+    /**
+     * Reads a grant such as {@code slot=0,1 label="web *" allow=use,create} or {@code slot=all keys=all allow=use}.
+     * Without {@code allow}, it permits {@code use}.
+     *
+     * @throws IllegalArgumentException with a message for the operator
+     */
+    public static Grant parse(String text) {
+        return GrantText.parse(text);
+    }
+
+    /** The canonical text, which {@link #parse} reads. The format is persisted, and may only be extended. */
+    public String text() {
+        return GrantText.format(this);
+    }
+
+    /** For example {@code Use keys with label "web" in slot 0}. */
+    public String describe() {
+        return GrantText.describe(this);
+    }
+
+    public List<Integer> slotNumbers() {
+        return IntStream.range(0, Long.SIZE)
+                .filter(slot -> (slots >>> slot & 1) != 0)
+                .boxed()
+                .toList();
+    }
+
+    public boolean covers(SlotId slot) {
+        return has(slots, slot);
+    }
+
+    /** Whether this grant applies to a token object. */
+    public boolean selects(SlotId slot, Attributes object) {
+        if (!covers(slot)) {
+            return false;
+        }
+        for (int i = 0; i < keys.size(); i++) {
+            if (!keys.get(i).matches(object)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static boolean has(long slots, SlotId slot) {
+        return slot.value() < Long.SIZE ? (slots >>> slot.value() & 1) != 0 : slots == ALL_SLOTS;
+    }
+}

@@ -1,0 +1,119 @@
+package io.craton.hsm.core.access;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The text of a {@link Grant}, and its description in words. */
+final class GrantText {
+    private static final int MAX_CHARS = 8192;
+    private static final String ALL = "all";
+    private static final String EXAMPLE = "slot=0 label=web allow=use";
+
+    /** A name and a value. A value with spaces is quoted, and a quote in it is doubled. */
+    private static final Pattern FIELD =
+            Pattern.compile("\\G\\s*+([a-z0-9-]++)=(?:\"((?:[^\"]++|\"\")*+)\"|([^\\s\"]++))(?:\\s++|$)");
+
+    private GrantText() {}
+
+    static Grant parse(String text) {
+        Map<String, String> fields = fields(text);
+        long slots = slots(fields.remove("slot"));
+        String allow = fields.remove("allow");
+        String keys = fields.remove("keys");
+        if (keys == null ? fields.isEmpty() : !keys.equals(ALL) || !fields.isEmpty()) {
+            throw new IllegalArgumentException("a grant needs either keys=all, or a label, ID or other attribute");
+        }
+        List<KeyCondition> conditions = new ArrayList<>();
+        fields.forEach((name, value) -> conditions.add(KeyCondition.parse(name, value)));
+        Set<Right> rights = allow == null
+                ? Set.of(Right.USE)
+                : Arrays.stream(allow.split(",", -1)).map(Right::parse).collect(Collectors.toSet());
+        return new Grant(slots, conditions, rights);
+    }
+
+    static String format(Grant grant) {
+        String slots = grant.slots() == Grant.ALL_SLOTS ? ALL : String.join(",", slotNumbers(grant));
+        String keys = grant.keys().isEmpty()
+                ? "keys=" + ALL
+                : grant.keys().stream()
+                        .map(condition -> condition.name() + "=" + quoted(condition.text()))
+                        .collect(Collectors.joining(" "));
+        return "slot=" + slots + " " + keys + " allow="
+                + grant.rights().stream().map(Right::text).collect(Collectors.joining(","));
+    }
+
+    static String describe(Grant grant) {
+        List<String> verbs = grant.rights().stream()
+                .filter(right -> right != Right.SO)
+                .map(Right::text)
+                .toList();
+        List<String> parts = new ArrayList<>();
+        if (!verbs.isEmpty()) {
+            List<String> conditions =
+                    grant.keys().stream().map(KeyCondition::describe).toList();
+            parts.add(listed(verbs) + (conditions.isEmpty() ? " all keys" : " keys with " + listed(conditions)));
+        }
+        if (grant.rights().contains(Right.SO)) {
+            parts.add("act as security officer");
+        }
+        List<String> slots = slotNumbers(grant);
+        String where = grant.slots() == Grant.ALL_SLOTS
+                ? "all slots"
+                : (slots.size() == 1 ? "slot " : "slots ") + listed(slots);
+        String words = String.join(" and ", parts) + " in " + where;
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    private static Map<String, String> fields(String text) {
+        if (text.length() > MAX_CHARS) {
+            throw new IllegalArgumentException("a grant is longer than " + MAX_CHARS + " characters");
+        }
+        Map<String, String> fields = new LinkedHashMap<>();
+        Matcher field = FIELD.matcher(text);
+        int end = 0;
+        while (field.find()) {
+            String value =
+                    field.group(2) == null ? field.group(3) : field.group(2).replace("\"\"", "\"");
+            if (fields.put(field.group(1), value) != null) {
+                throw new IllegalArgumentException("a grant names " + field.group(1) + " twice");
+            }
+            end = field.end();
+        }
+        if (end < text.length()) {
+            throw new IllegalArgumentException("a grant consists of name=value pairs, such as: " + EXAMPLE);
+        }
+        return fields;
+    }
+
+    private static long slots(@Nullable String text) {
+        if (ALL.equals(text)) {
+            return Grant.ALL_SLOTS;
+        }
+        List<String> numbers = text == null ? List.of("") : List.of(text.split(",", -1));
+        if (!numbers.stream().allMatch(number -> number.matches("[0-9]{1,3}"))) {
+            throw new IllegalArgumentException("a grant needs slot=all or slot numbers, such as: " + EXAMPLE);
+        }
+        return Grant.slotBits(numbers.stream().map(Integer::valueOf).toList());
+    }
+
+    private static List<String> slotNumbers(Grant grant) {
+        return grant.slotNumbers().stream().map(String::valueOf).toList();
+    }
+
+    private static String quoted(String value) {
+        return value.matches("[A-Za-z0-9*._:/@+-]+") ? value : '"' + value.replace("\"", "\"\"") + '"';
+    }
+
+    private static String listed(List<String> words) {
+        int last = words.size() - 1;
+        return last == 0 ? words.getFirst() : String.join(", ", words.subList(0, last)) + " and " + words.getLast();
+    }
+}
