@@ -3,6 +3,7 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.StageClock;
+import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.AllowList.Admission;
@@ -56,6 +57,8 @@ final class Connection implements Runnable {
     private final WireReader in = new WireReader();
     private WireWriter out = new WireWriter();
     private @Nullable ApplicationId application;
+
+    private Caller caller = Caller.NODE;
 
     /** Set once the application is admitted. */
     private @Nullable Quota quota;
@@ -172,6 +175,7 @@ final class Connection implements Runnable {
             return new HandshakeHandler.Result.Refusal(Ckr.TOKEN_RESOURCE_EXCEEDED, ReplyHeader.RETRY);
         }
         quota = allowed.get();
+        caller = admission.get().peer().caller();
         frames.chargeTo(allowed.get());
         return service.handshake(handshake, admission.get());
     }
@@ -287,6 +291,7 @@ final class Connection implements Runnable {
                 moves,
                 RequestContent.of(request),
                 new RetryMark());
+        call.names().by(caller);
         if ((header.flags() & RequestHeader.RECEIPT) != 0) {
             call.receipts().accept();
         }

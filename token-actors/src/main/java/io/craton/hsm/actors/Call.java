@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param retry set if the result is that of an earlier attempt
  * @param rules set if a key rule rejected the call
  * @param receipts whether a change may be answered with a receipt, and that receipt
+ * @param names the names of the caller and of the objects that the call used
  */
 public record Call(
         ApplicationId application,
@@ -26,7 +27,8 @@ public record Call(
         Optional<Octets> content,
         RetryMark retry,
         RuleMark rules,
-        ReceiptMark receipts) {
+        ReceiptMark receipts,
+        CallNames names) {
     public Call {
         if (sequence < 1 || oldestUnanswered < 0 || oldestUnanswered > sequence || moves < 0) {
             throw new IllegalArgumentException(
@@ -52,7 +54,8 @@ public record Call(
                 content,
                 retry,
                 new RuleMark(),
-                new ReceiptMark());
+                new ReceiptMark(),
+                new CallNames());
     }
 
     /** A call whose number the caller never reuses. */

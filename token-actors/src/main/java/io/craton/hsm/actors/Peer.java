@@ -1,10 +1,24 @@
 package io.craton.hsm.actors;
 
+import io.craton.hsm.core.audit.Caller;
+
 /**
  * The identity at the other end of an application's connection. A ticket is valid only for the peer that it was issued
  * to, with one exception: a process that started as root may have become any local user.
  */
 public sealed interface Peer {
+    /** The name and origin of this peer, for operators. A local user without an application is named after the user. */
+    default Caller caller() {
+        return switch (this) {
+            case LocalUser(int uid) -> {
+                String user = "user " + Integer.toUnsignedString(uid);
+                yield Caller.application(user, user);
+            }
+            case Named(String name, String origin) -> Caller.application(name, origin);
+            case Operator(String name) -> Caller.operator(name);
+        };
+    }
+
     /** A process on the node's own machine that runs as that user. */
     record LocalUser(int uid) implements Peer {
         public static final LocalUser ROOT = new LocalUser(0);

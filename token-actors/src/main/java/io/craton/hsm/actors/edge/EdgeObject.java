@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.token.SealContext;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
@@ -32,6 +33,7 @@ final class EdgeObject implements AutoCloseable {
     private @Nullable Outcome<UsableKey> loaded;
     private volatile @Nullable EncryptionAllowance allowance;
     private volatile @Nullable Octets fingerprint;
+    private volatile @Nullable ObjectName name;
     private volatile boolean live = true;
 
     EdgeObject(SlotId slot, Octets uid, Attributes attributes, Optional<Octets> sealedMaterial, Sealer sealer) {
@@ -49,6 +51,15 @@ final class EdgeObject implements AutoCloseable {
 
     Attributes attributes() {
         return attributes;
+    }
+
+    ObjectName name() {
+        ObjectName known = name;
+        if (known == null) {
+            known = ObjectName.of(attributes);
+            name = known;
+        }
+        return known;
     }
 
     boolean isPrivate() {

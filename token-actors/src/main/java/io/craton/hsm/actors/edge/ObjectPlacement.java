@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.token.SealContext;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -74,7 +75,14 @@ final class ObjectPlacement {
                 ? sessions.ask(
                         call, session.slot(), new TokenCommand.CreateObjects(sessions.cause(call), session, objects))
                 : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
-        return result.flatMap(made -> handles(made, drafts.size()));
+        return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
+    }
+
+    private static List<ObjectHandle> named(Call call, List<ObjectHandle> handles, List<Draft> drafts) {
+        for (int i = 0; i < handles.size(); i++) {
+            call.names().note(handles.get(i), ObjectName.of(drafts.get(i).attributes()));
+        }
+        return handles;
     }
 
     /**

@@ -105,7 +105,12 @@ final class ObjectResolver {
                     .<Outcome<Grant>>map(object -> Outcome.done(new BuiltInGrant(object)))
                     .orElseGet(() -> Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
         }
-        return handle.isSessionObject() ? sessionObject(call, session, handle) : tokenObject(call, session, handle);
+        Outcome<Grant> opened =
+                handle.isSessionObject() ? sessionObject(call, session, handle) : tokenObject(call, session, handle);
+        if (opened instanceof Outcome.Done<Grant>(Grant grant)) {
+            call.names().note(handle, grant.object().name());
+        }
+        return opened;
     }
 
     /**

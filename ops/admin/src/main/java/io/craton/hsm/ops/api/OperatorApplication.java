@@ -4,6 +4,7 @@ import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
@@ -20,11 +21,13 @@ final class OperatorApplication {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorApplication.class);
 
     private final ApplicationId application;
+    private final Caller caller;
     private long sequence;
 
     OperatorApplication(HsmService hsm, OperatorId operator) {
-        this.application =
-                hsm.admit(new Peer.Operator(operator.folded().toString())).application();
+        Peer peer = new Peer.Operator(operator.folded().toString());
+        this.application = hsm.admit(peer).application();
+        this.caller = peer.caller();
     }
 
     ApplicationId application() {
@@ -33,7 +36,9 @@ final class OperatorApplication {
 
     Call next(long deadlineNanos) {
         sequence++;
-        return new Call(application, sequence, sequence, deadlineNanos, 0);
+        Call call = new Call(application, sequence, sequence, deadlineNanos, 0);
+        call.names().by(caller);
+        return call;
     }
 
     RequestId request() {
