@@ -55,7 +55,7 @@ final class NodeTransport implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            GrpcServicesImpl made = (GrpcServicesImpl) super.newRaftServerRpc(server);
+            GrpcServicesImpl made = (GrpcServicesImpl) super.newRaftServerRpc(OrderedAppends.of(server));
             services = made;
             return new VotingRpc(made, node.recoveries(), node.removed());
         }

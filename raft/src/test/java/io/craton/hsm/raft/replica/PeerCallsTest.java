@@ -16,7 +16,9 @@ import io.craton.hsm.raft.membership.MembershipChange;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -50,6 +52,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Responses of the Raft port to individual calls of the peer protocol. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -237,6 +241,38 @@ class PeerCallsTest {
         }
     }
 
+    /** The second request begins at the same index as the first, which is still being written. */
+    @ParameterizedTest
+    @CsvSource({"repeated, 1, 2", "replaced, 2, 1"})
+    void holdsEveryEntryThatItAcknowledges(String name, long secondTerm, int secondCount) {
+        TestCluster.found(directory.resolve(name));
+        RaftSettings settings = settings(name);
+        try (RaftNode _ = RaftNode.start(settings)) {
+            AppendEntriesReplyProto second = send(
+                            settings, candidate, fromStart(1, 1), fromStart(secondTerm, secondCount))
+                    .getLast();
+            assertThat(second.getMatchIndex()).isEqualTo(secondCount - 1);
+            AppendEntriesRequestProto heartbeat = fromStart(secondTerm, 0).toBuilder()
+                    .setPreviousLog(
+                            TermIndexProto.newBuilder().setTerm(secondTerm).setIndex(second.getMatchIndex()))
+                    .build();
+            assertThat(send(settings, candidate, heartbeat).getFirst().getResult())
+                    .isEqualTo(AppendResult.SUCCESS);
+        }
+    }
+
+    private static AppendEntriesRequestProto fromStart(long term, int entries) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(request())
+                .setLeaderTerm(term)
+                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                .addAllEntries(IntStream.range(0, entries)
+                        .mapToObj(
+                                index -> entry(term).toBuilder().setIndex(index).build())
+                        .toList())
+                .build();
+    }
+
     private AppendEntriesReplyProto append(RaftSettings settings, long term, long commit, LogEntryProto... entries) {
         return append(settings, candidate, term, commit, entries);
     }
@@ -254,13 +290,23 @@ class PeerCallsTest {
                 .setLeaderCommit(commit)
                 .addAllEntries(List.of(entries))
                 .build();
-        CompletableFuture<AppendEntriesReplyProto> answer = new CompletableFuture<>();
+        return send(settings, files, request).getFirst();
+    }
+
+    /** Sends the requests on one stream without waiting in between, and returns all replies. */
+    private static List<AppendEntriesReplyProto> send(
+            RaftSettings settings, TlsFiles files, AppendEntriesRequestProto... requests) {
+        List<AppendEntriesReplyProto> replies = new CopyOnWriteArrayList<>();
+        CompletableFuture<List<AppendEntriesReplyProto>> answer = new CompletableFuture<>();
         return call(settings, files, stub -> {
-            RaftServerProtocolServiceGrpc.newStub(stub.getChannel())
+            StreamObserver<AppendEntriesRequestProto> stream = RaftServerProtocolServiceGrpc.newStub(stub.getChannel())
                     .appendEntries(new StreamObserver<>() {
                         @Override
                         public void onNext(AppendEntriesReplyProto reply) {
-                            answer.complete(reply);
+                            replies.add(reply);
+                            if (replies.size() == requests.length) {
+                                answer.complete(replies);
+                            }
                         }
 
                         @Override
@@ -272,8 +318,8 @@ class PeerCallsTest {
                         public void onCompleted() {
                             answer.cancel(false);
                         }
-                    })
-                    .onNext(request);
+                    });
+            List.of(requests).forEach(stream::onNext);
             return answer.orTimeout(20, TimeUnit.SECONDS).join();
         });
     }

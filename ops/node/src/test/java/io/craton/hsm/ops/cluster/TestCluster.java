@@ -288,8 +288,9 @@ final class TestCluster implements AutoCloseable {
                 cluster.start(nodes, preparation, environment);
                 return cluster;
             } catch (AssertionError e) {
+                String logs = cluster.latestProblems();
                 cluster.close();
-                throw e;
+                throw new AssertionError(e.getMessage() + logs, e);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -380,6 +381,23 @@ final class TestCluster implements AutoCloseable {
                 .map(node -> home.resolve(node).resolve("data/break-glass.password"))
                 .filter(Files::exists)
                 .toList();
+    }
+
+    /** The last warnings and errors of each node. A CI run keeps no log files. */
+    private String latestProblems() {
+        StringBuilder text = new StringBuilder();
+        for (String node : nodes()) {
+            if (Files.exists(home.resolve(node).resolve("log/node.log"))) {
+                List<String> problems = log(node)
+                        .lines()
+                        .filter(line -> line.matches("\\S+ (WARN|ERROR) .*"))
+                        .toList();
+                problems.subList(Math.max(0, problems.size() - 4), problems.size())
+                        .forEach(line ->
+                                text.append('\n').append(node).append(": ").append(line));
+            }
+        }
+        return text.toString();
     }
 
     /** A node's log since its first start. */
