@@ -22,7 +22,7 @@
         @for(JsonNode approval : approvals)
           !{String id = approval.path("approval").asText();}
           <tr>
-            <th scope="row"><code>${approval.path("request").asText()}</code> <small class="muted">${id}</small></th>
+            <th scope="row">${approval.path("description").asText()} <small class="muted">${id}</small></th>
             <td data-label="Requested by">${approval.path("operator").asText()}, ${Format.ago(approval.path("askedAt").asText())}</td>
             <td data-label="Approved by">
               @if(approval.path("approvedBy").isEmpty())

@@ -10,7 +10,7 @@ import org.pcollections.TreePMap;
  *
  * @param requester the operator who requested the change, and on whose behalf it is executed
  * @param operation the name of the change in the audit logs
- * @param text the request without its secrets, as approvers see it
+ * @param text what approvers see; a {@link ChangeText}
  * @param whole verifier of the complete request, including secrets; hashed like a password, because its only unknown
  *     part may be a PIN
  * @param needed number of required approvals, 1 to {@value ApprovalLimits#MAX_APPROVERS}

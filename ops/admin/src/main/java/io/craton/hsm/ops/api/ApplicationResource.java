@@ -61,20 +61,31 @@ final class ApplicationResource {
                         Applications.class,
                         call -> inSlot(call, slot -> ServingNode.admin(access, admin -> list(admin, slot, call)))),
                 new Route<>(
-                        AdminOperation.APPLICATION_EVICT,
-                        Nothing.class,
-                        Done.class,
-                        call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> evict(hsm, slot, call)))),
+                                AdminOperation.APPLICATION_EVICT,
+                                Nothing.class,
+                                Done.class,
+                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> evict(hsm, slot, call))))
+                        .describedBy(call -> TokenWords.describe(
+                                access,
+                                call,
+                                token -> "Close all sessions of process "
+                                        + ChangeSummary.quote(call.parameter("application")) + " with " + token.name()
+                                        + " and log it out")),
                 new Route<>(
                         AdminOperation.SESSION_LIST,
                         SessionPageRequest.class,
                         Sessions.class,
                         call -> inSlot(call, slot -> ServingNode.admin(access, admin -> sessions(admin, slot, call)))),
                 new Route<>(
-                        AdminOperation.SESSION_CLOSE,
-                        Nothing.class,
-                        Done.class,
-                        call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> close(hsm, slot, call)))));
+                                AdminOperation.SESSION_CLOSE,
+                                Nothing.class,
+                                Done.class,
+                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> close(hsm, slot, call))))
+                        .describedBy(call -> TokenWords.describe(
+                                access,
+                                call,
+                                token -> "Close session " + ChangeSummary.quote(call.parameter("session")) + " of "
+                                        + token.name() + ": destroys its session objects")));
     }
 
     static @Nullable String label(Optional<Role> login) {

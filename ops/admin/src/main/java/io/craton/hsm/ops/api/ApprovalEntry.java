@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
+import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operator the requester
  * @param operation the ID of the operation
+ * @param description what the change does, in words
  * @param request the request without its secrets
  * @param needed the number of approvals required
  * @param until when the request expires
@@ -30,6 +32,7 @@ record ApprovalEntry(
         String approval,
         String operator,
         String operation,
+        String description,
         String request,
         int needed,
         List<Vote> approvedBy,
@@ -53,7 +56,8 @@ record ApprovalEntry(
                 stored.id(),
                 request.requester().toString(),
                 AdminOperation.currentId(request.operation()),
-                request.text(),
+                description(request),
+                ChangeText.parse(request.text()).request(),
                 request.needed(),
                 request.approvals().entrySet().stream()
                         .map(vote -> new Vote(vote.getKey().toString(), OperatorEntry.time(vote.getValue())))
@@ -65,6 +69,17 @@ record ApprovalEntry(
                 response,
                 failure,
                 describe(request) + (failure == null ? "" : " Reason: " + failure));
+    }
+
+    /** Requests of older builds have no description, so the title of the operation and the request stand in. */
+    static String description(ChangeRequest request) {
+        ChangeText text = ChangeText.parse(request.text());
+        return text.description().isEmpty()
+                ? AdminOperation.named(request.operation())
+                                .map(known -> known.title() + ": ")
+                                .orElse("")
+                        + text.request()
+                : text.description();
     }
 
     private static String state(ChangeRequest request) {

@@ -5,6 +5,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.approval.ApprovalDecision;
 import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ApprovalLimits;
+import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
@@ -54,13 +55,20 @@ final class ApprovalGate {
             return Parameters.noSuch("token session on this node, or it belongs to another operator");
         }
         RequestText text = RequestText.of(route, parameters.get(), call.request());
-        if (text.shown().length() > ApprovalLimits.MAX_TEXT_CHARS) {
+        return route.describe(call)
+                .then(summary ->
+                        ask(route, needed, call, text, text.with(summary).joined()));
+    }
+
+    private <Q extends Record, R> RouteResult<R> ask(
+            Route<Q, R> route, int needed, ApiCall<Q> call, RequestText text, String described) {
+        if (described.length() > ApprovalLimits.MAX_TEXT_CHARS) {
             return RouteResult.refused(
                     ProblemKind.TOO_LARGE,
                     "A request that requires approval must not exceed " + ApprovalLimits.MAX_TEXT_CHARS
                             + " characters.");
         }
-        ProposedChange change = new ProposedChange(call.caller().id(), route.operation(), needed, text.shown());
+        ProposedChange change = new ProposedChange(call.caller().id(), route.operation(), needed, described);
         long receivedMillis = System.currentTimeMillis();
         char[] whole = text.whole();
         try {
@@ -131,7 +139,8 @@ final class ApprovalGate {
                         "The requester is signed out or locked, their certificate is no longer valid, or they no longer have the permission.");
             }
             return audit.handle(
-                    route.handledBy(call -> claimAndExecute(route, call, stored)),
+                    route.handledBy(
+                            call -> unchanged(route, call, stored).then(_ -> claimAndExecute(route, call, stored))),
                     new ApiCall<>(
                             original.requestId(),
                             original.source(),
@@ -141,6 +150,21 @@ final class ApprovalGate {
                             original.request(),
                             System.nanoTime() + EXECUTION_TIMEOUT.toNanos()));
         }));
+    }
+
+    /** Refuses a change that would now do something other than what its approvers were told. */
+    private static <Q extends Record> RouteResult<ChangeText> unchanged(
+            Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
+        return route.describe(call).then(summary -> {
+            ChangeText now =
+                    RequestText.of(route, call.parameters(), call.request()).with(summary);
+            return now.joined().equals(stored.request().text())
+                    ? RouteResult.of(now)
+                    : RouteResult.refused(
+                            ProblemKind.CONFLICT,
+                            "What the request refers to has changed since it was made, so it needs a new approval."
+                                    + " It would now do this: " + now.description() + ".");
+        });
     }
 
     private <Q extends Record, R> RouteResult<R> claimAndExecute(

@@ -91,10 +91,12 @@ final class AuditResource {
         return List.of(
                 new Route<>(AdminOperation.AUDIT_STATUS, Nothing.class, Tree.class, _ -> tree()),
                 new Route<>(
-                        AdminOperation.AUDIT_RENEW,
-                        Nothing.class,
-                        Renewed.class,
-                        call -> renew(call.parameter("node"))),
+                                AdminOperation.AUDIT_RENEW,
+                                Nothing.class,
+                                Renewed.class,
+                                call -> renew(call.parameter("node")))
+                        .describedAs(call -> "Restart the audit log of node "
+                                + ChangeSummary.quote(call.parameter("node")) + ", or drop it if the node was removed"),
                 new Route<>(
                         AdminOperation.AUDIT_SEARCH,
                         SearchRequest.class,
@@ -102,10 +104,13 @@ final class AuditResource {
                         call -> records(call.request())),
                 new Route<>(AdminOperation.AUDIT_LIST_FILES, Nothing.class, Files.class, _ -> files()),
                 new Route<>(
-                        AdminOperation.AUDIT_CONFIRM_EXPORT,
-                        Exported.class,
-                        Done.class,
-                        call -> exported(call.request())),
+                                AdminOperation.AUDIT_CONFIRM_EXPORT,
+                                Exported.class,
+                                Done.class,
+                                call -> exported(call.request()))
+                        .describedAs(call -> "Confirm that the audit log of node "
+                                + ChangeSummary.quote(access.self().node()) + " was exported up to record "
+                                + call.request().record() + ": these records may then be deleted"),
                 new Route<>(
                         AdminOperation.AUDIT_READ_FILE,
                         PartRequest.class,

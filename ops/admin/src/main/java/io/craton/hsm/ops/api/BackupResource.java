@@ -25,7 +25,9 @@ final class BackupResource {
     }
 
     List<Route<?, ?>> routes() {
-        return List.of(new Route<>(AdminOperation.BACKUP_CREATE, Nothing.class, Backup.class, _ -> create(), 201));
+        return List.of(new Route<>(AdminOperation.BACKUP_CREATE, Nothing.class, Backup.class, _ -> create(), 201)
+                .describedAs(_ -> "Write a backup of all tokens to a file on node "
+                        + ChangeSummary.quote(access.self().node())));
     }
 
     private RouteResult<Backup> create() {

@@ -61,20 +61,25 @@ final class ClusterKeyResource {
                 new Route<>(
                         AdminOperation.CLUSTER_KEY_SHOW, Nothing.class, Keys.class, _ -> ask(ClusterKeyResource::view)),
                 new Route<>(
-                        AdminOperation.CLUSTER_KEY_BEGIN,
-                        Nothing.class,
-                        Keys.class,
-                        _ -> ask(ClusterKeyResource::begin)),
+                                AdminOperation.CLUSTER_KEY_BEGIN,
+                                Nothing.class,
+                                Keys.class,
+                                _ -> ask(ClusterKeyResource::begin))
+                        .describedAs(_ -> "Generate a new cluster key and send it to all nodes"),
                 new Route<>(
-                        AdminOperation.CLUSTER_KEY_ACTIVATE,
-                        Nothing.class,
-                        Keys.class,
-                        _ -> ask(replacement -> after(replacement.activate(), replacement))),
+                                AdminOperation.CLUSTER_KEY_ACTIVATE,
+                                Nothing.class,
+                                Keys.class,
+                                _ -> ask(replacement -> after(replacement.activate(), replacement)))
+                        .describedAs(_ -> "Start encrypting with the new cluster key"),
                 new Route<>(
-                        AdminOperation.CLUSTER_KEY_FINISH,
-                        Nothing.class,
-                        Keys.class,
-                        _ -> ask(replacement -> after(replacement.finish(), replacement))));
+                                AdminOperation.CLUSTER_KEY_FINISH,
+                                Nothing.class,
+                                Keys.class,
+                                _ -> ask(replacement -> after(replacement.finish(), replacement)))
+                        .describedAs(
+                                _ ->
+                                        "Delete the old cluster keys: older backups can then be restored only with a copy of them"));
     }
 
     private <R> RouteResult<R> ask(ReplacementCall<R> call) {

@@ -27,10 +27,14 @@ final class ClusterResource {
                         ClusterView.class,
                         call -> ServingNode.admin(node, this::view)),
                 new Route<>(
-                        AdminOperation.CLUSTER_UPGRADE,
-                        Nothing.class,
-                        Upgraded.class,
-                        call -> node.upgrade().map(ClusterResource::upgrade).orElseGet(ServingNode::unavailable)));
+                                AdminOperation.CLUSTER_UPGRADE,
+                                Nothing.class,
+                                Upgraded.class,
+                                call -> node.upgrade()
+                                        .map(ClusterResource::upgrade)
+                                        .orElseGet(ServingNode::unavailable))
+                        .describedAs(_ ->
+                                "Enable the features of the new build: nodes can then no longer run an older build"));
     }
 
     private static RouteResult<Upgraded> upgrade(ClusterUpgrade upgrade) {

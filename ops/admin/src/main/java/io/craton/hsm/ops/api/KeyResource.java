@@ -14,6 +14,7 @@ import io.craton.hsm.core.object.Template;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,24 @@ final class KeyResource {
     }
 
     List<Route<?, ?>> routes() {
-        return List.of(new Route<>(AdminOperation.KEY_GENERATE, KeyRequest.class, Generated.class, this::generate));
+        return List.of(new Route<>(AdminOperation.KEY_GENERATE, KeyRequest.class, Generated.class, this::generate)
+                .describedBy(call -> TokenWords.describe(
+                        access,
+                        sessions,
+                        call,
+                        token -> "Generate " + kind(call.request()) + " key "
+                                + ChangeSummary.quote(call.request().label()) + " in " + token.name())));
+    }
+
+    private static String kind(KeyRequest request) {
+        int secretBits = Objects.requireNonNullElse(request.bits(), DEFAULT_SECRET_BITS);
+        return switch (request.type()) {
+            case "rsa" -> "the RSA-" + Objects.requireNonNullElse(request.bits(), DEFAULT_RSA_BITS);
+            case "ec" -> "the EC" + curve(request).map(curve -> " " + curve).orElse("");
+            case "aes" -> "the AES-" + secretBits;
+            case "generic-secret" -> "the " + secretBits + "-bit secret";
+            default -> "the " + ChangeSummary.quote(request.type());
+        };
     }
 
     private RouteResult<Generated> generate(ApiCall<KeyRequest> call) {

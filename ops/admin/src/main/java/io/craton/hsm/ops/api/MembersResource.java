@@ -31,18 +31,29 @@ final class MembersResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 new Route<>(
-                        AdminOperation.NODE_ADD,
-                        AddRequest.class,
-                        Accepted.class,
-                        call -> ServingNode.admin(access, admin -> add(admin, call.request()))),
+                                AdminOperation.NODE_ADD,
+                                AddRequest.class,
+                                Accepted.class,
+                                call -> ServingNode.admin(access, admin -> add(admin, call.request())))
+                        .describedAs(call ->
+                                "Add node " + ChangeSummary.quote(call.request().name()) + " at "
+                                        + ChangeSummary.quote(call.request().host())
+                                        + " to the cluster: it receives a copy of all tokens"),
                 new Route<>(
-                        AdminOperation.NODE_REMOVE,
-                        RemoveRequest.class,
-                        Accepted.class,
-                        call -> ServingNode.admin(
-                                access,
-                                admin -> answer(admin.removeNode(
-                                        call.parameter("node"), call.request().force(), DEADLINE)))));
+                                AdminOperation.NODE_REMOVE,
+                                RemoveRequest.class,
+                                Accepted.class,
+                                call -> ServingNode.admin(
+                                        access,
+                                        admin -> answer(admin.removeNode(
+                                                call.parameter("node"),
+                                                call.request().force(),
+                                                DEADLINE))))
+                        .describedAs(call ->
+                                "Remove node " + ChangeSummary.quote(call.parameter("node")) + " from the cluster"
+                                        + (call.request().force()
+                                                ? ", even if the cluster can then tolerate no failure"
+                                                : "")));
     }
 
     private static RouteResult<Accepted> add(AdminService admin, AddRequest request) {

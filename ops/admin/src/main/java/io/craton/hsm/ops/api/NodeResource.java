@@ -35,15 +35,20 @@ final class NodeResource {
                         ClusterView.Node.class,
                         call -> ServingNode.admin(access, admin -> node(admin, call))),
                 new Route<>(
-                        AdminOperation.NODE_DRAIN,
-                        DrainRequest.class,
-                        Done.class,
-                        call -> ServingNode.admin(access, admin -> drain(admin, call))),
+                                AdminOperation.NODE_DRAIN,
+                                DrainRequest.class,
+                                Done.class,
+                                call -> ServingNode.admin(access, admin -> drain(admin, call)))
+                        .describedAs(call -> (call.request().draining() ? "Drain node " : "Stop draining node ")
+                                + ChangeSummary.quote(call.parameter("node"))),
                 new Route<>(
-                        AdminOperation.GROUP_TRANSFER_LEADERSHIP,
-                        LeaderRequest.class,
-                        Done.class,
-                        call -> ServingNode.admin(access, admin -> lead(admin, call))));
+                                AdminOperation.GROUP_TRANSFER_LEADERSHIP,
+                                LeaderRequest.class,
+                                Done.class,
+                                call -> ServingNode.admin(access, admin -> lead(admin, call)))
+                        .describedAs(call -> "Make node "
+                                + ChangeSummary.quote(call.request().node()) + " the leader of group "
+                                + ChangeSummary.quote(call.parameter("group"))));
     }
 
     private RouteResult<ClusterView.Node> node(AdminService admin, ApiCall<Nothing> call) {

@@ -64,10 +64,12 @@ final class ObjectResource {
                         ObjectView.class,
                         call -> within(call, session -> object(call, handle -> show(session, handle, call)))),
                 new Route<>(
-                        AdminOperation.OBJECT_DESTROY,
-                        Nothing.class,
-                        Done.class,
-                        call -> within(call, session -> object(call, handle -> destroy(session, handle, call)))));
+                                AdminOperation.OBJECT_DESTROY,
+                                Nothing.class,
+                                Done.class,
+                                call -> within(call, session -> object(call, handle -> destroy(session, handle, call))))
+                        .describedBy(call -> within(
+                                call, session -> object(call, handle -> describeDestruction(session, handle, call)))));
     }
 
     private <R> RouteResult<R> within(ApiCall<?> call, Function<TokenSession, RouteResult<R>> next) {
@@ -146,6 +148,16 @@ final class ObjectResource {
                                 call.deadlineNanos(),
                                 it -> hsm.ask(it, new HsmRequest.GetPublicAttributes(session.handle(), object))),
                         attributes -> ObjectView.whole(object, attributes)));
+    }
+
+    private RouteResult<ChangeSummary> describeDestruction(
+            TokenSession session, ObjectHandle handle, ApiCall<Nothing> call) {
+        return show(session, handle, call)
+                .then(object -> TokenWords.describe(
+                        access,
+                        session.handle().slot(),
+                        call,
+                        token -> "Destroy " + object.inWords() + " in " + token.name()));
     }
 
     private RouteResult<Done> destroy(TokenSession session, ObjectHandle object, ApiCall<Nothing> call) {

@@ -78,6 +78,13 @@ public record ObjectView(
                 all);
     }
 
+    /** For example {@code the private key "signing" (ID 01)}. */
+    String inWords() {
+        return "the " + (objectClass == null ? "object" : objectClass.replace('-', ' ')) + " "
+                + (label == null || label.isEmpty() ? object : ChangeSummary.quote(label))
+                + (id == null || id.isEmpty() ? "" : " (ID " + id + ")");
+    }
+
     private static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

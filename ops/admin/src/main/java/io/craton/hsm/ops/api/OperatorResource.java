@@ -9,6 +9,7 @@ import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -32,7 +33,11 @@ final class OperatorResource {
             List<OperatorEntry> operators, @Nullable String next) {}
 
     /** The affected operator, with provider and name as listed. */
-    record Subject(String provider, String name) implements Route.OnRecord {}
+    record Subject(String provider, String name) implements Route.OnRecord {
+        String quoted() {
+            return ChangeSummary.quote(provider + ":" + name);
+        }
+    }
 
     /** @param hours how long enrolment is allowed; default 24, at most 168 */
     record Allowance(String provider, String name, @Nullable Integer hours) implements Route.OnRecord {}
@@ -53,24 +58,38 @@ final class OperatorResource {
         return List.of(
                 new Route<>(AdminOperation.OPERATOR_LIST, PageRequest.class, Operators.class, this::list),
                 act(
-                        AdminOperation.OPERATOR_UNLOCK,
-                        (register, subject) -> done(
-                                register.unlock(subject),
-                                "Operator unlocked.",
-                                "The operator has no failed sign-in attempts.")),
-                new Route<>(AdminOperation.OPERATOR_ALLOW_ENROLMENT, Allowance.class, ActionResult.class, this::allow),
+                                AdminOperation.OPERATOR_UNLOCK,
+                                (register, subject) -> done(
+                                        register.unlock(subject),
+                                        "Operator unlocked.",
+                                        "The operator has no failed sign-in attempts."))
+                        .describedAs(call -> "Unlock operator " + call.request().quoted()),
+                new Route<>(AdminOperation.OPERATOR_ALLOW_ENROLMENT, Allowance.class, ActionResult.class, this::allow)
+                        .describedAs(call -> "Allow operator "
+                                + new Subject(
+                                                call.request().provider(),
+                                                call.request().name())
+                                        .quoted() + " to enrol a second factor within "
+                                + ChangeSummary.count(
+                                        Objects.requireNonNullElse(
+                                                call.request().hours(), DEFAULT_HOURS),
+                                        "hour")),
                 act(
-                        AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
-                        (register, subject) -> done(
-                                register.resetSecondFactor(subject),
-                                "Second factor removed and all sessions ended.",
-                                "The operator has no second factor and no sessions.")),
+                                AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
+                                (register, subject) -> done(
+                                        register.resetSecondFactor(subject),
+                                        "Second factor removed and all sessions ended.",
+                                        "The operator has no second factor and no sessions."))
+                        .describedAs(call -> "Remove the second factor of operator "
+                                + call.request().quoted() + " and end their sessions"),
                 act(
-                        AdminOperation.OPERATOR_END_SESSIONS,
-                        (register, subject) -> done(
-                                register.endSessions(subject),
-                                "All sessions ended.",
-                                "The operator has no sessions.")));
+                                AdminOperation.OPERATOR_END_SESSIONS,
+                                (register, subject) -> done(
+                                        register.endSessions(subject),
+                                        "All sessions ended.",
+                                        "The operator has no sessions."))
+                        .describedAs(call ->
+                                "End all sessions of operator " + call.request().quoted()));
     }
 
     private Route<Subject, ActionResult> act(

@@ -32,15 +32,22 @@ final class RecoveryResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 new Route<>(
-                        AdminOperation.PIN_UNLOCK,
-                        UnlockRequest.class,
-                        Done.class,
-                        call -> inSlot(call, slot -> unlock(slot, call))),
+                                AdminOperation.PIN_UNLOCK,
+                                UnlockRequest.class,
+                                Done.class,
+                                call -> inSlot(call, slot -> unlock(slot, call)))
+                        .describedBy(call -> TokenWords.describe(
+                                access,
+                                call,
+                                token -> "Unlock the " + (call.request().pin().equals("user") ? "user" : "SO")
+                                        + " PIN of " + token.name())),
                 new Route<>(
-                        AdminOperation.TOKEN_DESTROY,
-                        BlankRequest.class,
-                        Done.class,
-                        call -> inSlot(call, slot -> blank(slot, call))));
+                                AdminOperation.TOKEN_DESTROY,
+                                BlankRequest.class,
+                                Done.class,
+                                call -> inSlot(call, slot -> blank(slot, call)))
+                        .describedBy(call -> TokenWords.describe(
+                                access, call, token -> "Delete " + token.name() + ": " + token.loss())));
     }
 
     private RouteResult<Done> unlock(SlotId slot, ApiCall<UnlockRequest> call) {

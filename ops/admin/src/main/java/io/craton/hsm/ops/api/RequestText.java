@@ -1,7 +1,10 @@
 package io.craton.hsm.ops.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.auth.approval.ChangeText;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.net.URLEncoder;
@@ -36,34 +39,50 @@ record RequestText(String shown, List<Pin> secrets) {
             path = path.replace(
                     "{" + parameter.getKey() + "}", URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8));
         }
-        ObjectNode fields = JsonNodeFactory.instance.objectNode();
         List<Pin> secrets = new ArrayList<>();
-        for (Map.Entry<String, Object> field : fields(request).entrySet()) {
-            String name = field.getKey();
-            switch (field.getValue()) {
-                case Pin secret -> {
-                    secrets.add(secret);
-                    fields.put(name, SECRET);
-                }
-                case String text -> fields.put(name, text);
-                case Integer number -> fields.put(name, number);
-                case Long number -> fields.put(name, number);
-                case Boolean truth -> fields.put(name, truth);
-                case Object other ->
-                    throw new IllegalArgumentException(
-                            "cannot show approvers the field " + name + " of " + other.getClass());
+        JsonNode fields = json(request, secrets);
+        return new RequestText(visible(route.method() + " " + path + (fields.isEmpty() ? "" : " " + fields)), secrets);
+    }
+
+    /** The text to store for this request. */
+    ChangeText with(ChangeSummary summary) {
+        return new ChangeText(shown, visible(summary.words()), summary.basis());
+    }
+
+    private static JsonNode json(Object value, List<Pin> secrets) {
+        JsonNodeFactory nodes = JsonNodeFactory.instance;
+        return switch (value) {
+            case Pin secret -> {
+                secrets.add(secret);
+                yield nodes.textNode(SECRET);
             }
-        }
-        String text = route.method() + " " + path + (fields.isEmpty() ? "" : " " + fields);
-        return new RequestText(
-                INVISIBLE
-                        .matcher(text)
-                        .replaceAll(invisible -> invisible
-                                .group()
-                                .chars()
-                                .mapToObj(unit -> "\\\\u%04x".formatted(unit))
-                                .collect(Collectors.joining())),
-                secrets);
+            case String text -> nodes.textNode(text);
+            case Integer number -> nodes.numberNode(number);
+            case Long number -> nodes.numberNode(number);
+            case Boolean truth -> nodes.booleanNode(truth);
+            case Enum<?> constant -> nodes.textNode(constant.name());
+            case List<?> list -> {
+                ArrayNode array = nodes.arrayNode();
+                list.forEach(element -> array.add(element == null ? nodes.nullNode() : json(element, secrets)));
+                yield array;
+            }
+            case Record nested -> {
+                ObjectNode object = nodes.objectNode();
+                fields(nested).forEach((name, field) -> object.set(name, json(field, secrets)));
+                yield object;
+            }
+            default -> throw new IllegalArgumentException("cannot show approvers a field of " + value.getClass());
+        };
+    }
+
+    private static String visible(String text) {
+        return INVISIBLE
+                .matcher(text)
+                .replaceAll(invisible -> invisible
+                        .group()
+                        .chars()
+                        .mapToObj(unit -> "\\\\u%04x".formatted(unit))
+                        .collect(Collectors.joining()));
     }
 
     /** The fields of a request that are not null, in declaration order. */

@@ -2,6 +2,8 @@ package io.craton.hsm.ops.api;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Binds an {@link AdminOperation} to its request type, response type and handler.
@@ -10,6 +12,7 @@ import io.craton.hsm.core.admin.HttpMethod;
  * @param request the record that holds the query (GET and DELETE) or the body (POST and PUT)
  * @param response written as JSON unless it is a {@link Text}
  * @param status the HTTP status of a successful response
+ * @param describer required if the operation supports approval
  */
 public record Route<Q extends Record, R>(
         AdminOperation operation,
@@ -17,7 +20,8 @@ public record Route<Q extends Record, R>(
         Class<Q> request,
         Class<R> response,
         Handler<Q, R> handler,
-        int status) {
+        int status,
+        @Nullable Handler<Q, ChangeSummary> describer) {
     /** A route that responds with status 200. */
     public Route(AdminOperation operation, Class<Q> request, Class<R> response, Handler<Q, R> handler) {
         this(operation, request, response, handler, 200);
@@ -25,6 +29,16 @@ public record Route<Q extends Record, R>(
 
     public Route(AdminOperation operation, Class<Q> request, Class<R> response, Handler<Q, R> handler, int status) {
         this(operation, Access.of(operation), request, response, handler, status);
+    }
+
+    public Route(
+            AdminOperation operation,
+            Access access,
+            Class<Q> request,
+            Class<R> response,
+            Handler<Q, R> handler,
+            int status) {
+        this(operation, access, request, response, handler, status, null);
     }
 
     /** A request without fields. */
@@ -58,7 +72,25 @@ public record Route<Q extends Record, R>(
 
     /** Returns this route with a different handler. */
     Route<Q, R> handledBy(Handler<Q, R> next) {
-        return new Route<>(operation, access, request, response, next, status);
+        return new Route<>(operation, access, request, response, next, status, describer);
+    }
+
+    /**
+     * Returns this route with a description for approvers. The describer must change nothing and leave secrets
+     * unread. If it refuses, the requester gets the refusal and no request is stored.
+     */
+    public Route<Q, R> describedBy(Handler<Q, ChangeSummary> next) {
+        return new Route<>(operation, access, request, response, handler, status, next);
+    }
+
+    /** As {@link #describedBy}, for a description that follows from the request alone. */
+    public Route<Q, R> describedAs(Function<ApiCall<Q>, String> words) {
+        return describedBy(call -> RouteResult.of(ChangeSummary.of(words.apply(call))));
+    }
+
+    /** What the call would do now. */
+    RouteResult<ChangeSummary> describe(ApiCall<Q> call) {
+        return describer == null ? RouteResult.of(ChangeSummary.of(operation.title())) : describer.handle(call);
     }
 
     /** Whether the body is a form. */

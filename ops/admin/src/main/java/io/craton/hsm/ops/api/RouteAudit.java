@@ -92,7 +92,8 @@ public final class RouteAudit {
 
     private static List<Act.Detail> approval(RouteResult<?> answer) {
         return switch (answer) {
-            case RouteResult.Pending<?>(PendingApproval pending) -> List.of(Act.detail("approval", pending.approval()));
+            case RouteResult.Pending<?>(PendingApproval pending) ->
+                List.of(Act.detail("approval", pending.approval()), Act.detail("change", pending.description()));
             case RouteResult.Approved<?> approved ->
                 List.of(Act.detail("approval", approved.approval()), Act.detail("approvedBy", approved.by()));
             case RouteResult.Value<?> _, RouteResult.WithStatus<?> _, RouteResult.Refused<?> _ -> List.of();

@@ -26,6 +26,16 @@ public sealed interface RouteResult<R> {
      */
     record Approved<R>(RouteResult<R> answer, String approval, List<OperatorId> by) implements RouteResult<R> {}
 
+    /** Continues with the value of a step that returns a value or a refusal. */
+    default <T> RouteResult<T> then(Function<? super R, RouteResult<T>> next) {
+        return switch (this) {
+            case Value<R>(R value) -> next.apply(value);
+            case Refused<R>(Problem problem) -> new Refused<>(problem);
+            case WithStatus<R> _, Pending<R> _, Approved<R> _ ->
+                throw new IllegalStateException("not the result of a step");
+        };
+    }
+
     static <R> RouteResult<R> of(R value) {
         return new Value<>(value);
     }

@@ -52,15 +52,25 @@ final class SlotResource {
                         SlotView.class,
                         call -> inSlot(call, slot -> ServingNode.admin(access, admin -> one(admin, slot, call)))),
                 new Route<>(
-                        AdminOperation.TOKEN_INIT,
-                        InitRequest.class,
-                        Done.class,
-                        call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> init(hsm, slot, call)))),
+                                AdminOperation.TOKEN_INIT,
+                                InitRequest.class,
+                                Done.class,
+                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> init(hsm, slot, call))))
+                        .describedBy(call -> TokenWords.describe(
+                                access,
+                                call,
+                                token -> "Initialise " + token.name() + " with the label "
+                                        + ChangeSummary.quote(call.request().label()) + ": " + token.loss())),
                 new Route<>(
-                        AdminOperation.PIN_RESET,
-                        UserPinRequest.class,
-                        Done.class,
-                        call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> userPin(hsm, slot, call)))));
+                                AdminOperation.PIN_RESET,
+                                UserPinRequest.class,
+                                Done.class,
+                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> userPin(hsm, slot, call))))
+                        .describedBy(call -> TokenWords.describe(
+                                access,
+                                call,
+                                token -> "Set a new user PIN for " + token.name()
+                                        + ": the current user PIN stops working")));
     }
 
     static <Q, R> RouteResult<R> inSlot(ApiCall<Q> call, Function<SlotId, RouteResult<R>> next) {

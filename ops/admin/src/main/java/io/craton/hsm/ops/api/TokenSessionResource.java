@@ -40,11 +40,18 @@ final class TokenSessionResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 new Route<>(
-                        AdminOperation.TOKEN_SESSION_OPEN,
-                        OpenRequest.class,
-                        Opened.class,
-                        call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> open(hsm, slot, call))),
-                        201),
+                                AdminOperation.TOKEN_SESSION_OPEN,
+                                OpenRequest.class,
+                                Opened.class,
+                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> open(hsm, slot, call))),
+                                201)
+                        .describedBy(call -> TokenWords.describe(
+                                access,
+                                call,
+                                token -> "Open a session with " + token.name()
+                                        + (call.request().pin() == null
+                                                ? " without a PIN"
+                                                : " and log in with the user PIN"))),
                 new Route<>(AdminOperation.TOKEN_SESSION_CLOSE, Nothing.class, Done.class, this::end));
     }
 

@@ -9,6 +9,7 @@ import io.craton.hsm.auth.approval.ApprovalState;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.ChangeRequests;
+import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.auth.state.PasswordVerifier;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -49,13 +50,15 @@ public final class ApprovalService implements AutoCloseable {
      * A change that an operator requests.
      *
      * @param needed the number of approvals required
-     * @param text the request without its secrets
+     * @param text a {@link ChangeText}
      */
     public record ProposedChange(OperatorId requester, AdminOperation operation, int needed, String text) {
         private boolean isFor(ChangeRequest request) {
             return request.requester().equals(requester)
                     && AdminOperation.named(request.operation()).equals(Optional.of(operation))
-                    && request.text().equals(text);
+                    && ChangeText.parse(request.text())
+                            .request()
+                            .equals(ChangeText.parse(text).request());
         }
     }
 
@@ -64,7 +67,7 @@ public final class ApprovalService implements AutoCloseable {
 
     /** The result of {@link #ask}. */
     public sealed interface ApprovalStatus {
-        /** @param before if the request is new, the most recent identical request that has ended */
+        /** @param before if the request is new, the most recent identical request that is outdated or has ended */
         record Pending(StoredRequest stored, Optional<StoredRequest> before) implements ApprovalStatus {}
 
         /** The caller has claimed the request, must execute it now, and then calls {@link #finish}. */
@@ -123,6 +126,7 @@ public final class ApprovalService implements AutoCloseable {
                 list().stream().filter(stored -> change.isFor(stored.request())).toList();
         Optional<StoredRequest> same = similar.stream()
                 .filter(stored -> stored.request().isOpen(now)
+                        && stored.request().text().equals(change.text())
                         && stored.request().needed() >= change.needed()
                         && stored.request().whole().matches(whole))
                 .max(Comparator.comparingInt(
@@ -133,7 +137,7 @@ public final class ApprovalService implements AutoCloseable {
                             && previous.filter(it -> wasJustExecuted(it.request(), now))
                                     .isPresent()
                     ? new ApprovalStatus.AlreadyExecuted(previous.orElseThrow())
-                    : store(change, whole, previous);
+                    : store(change, whole, outdated(change, similar, now).or(() -> previous));
         }
         if (!same.get().request().isApproved()) {
             return new ApprovalStatus.Pending(same.get(), Optional.empty());
@@ -162,6 +166,15 @@ public final class ApprovalService implements AutoCloseable {
     private static Optional<StoredRequest> latest(List<StoredRequest> similar, long nowMillis) {
         return similar.stream()
                 .filter(stored -> !stored.request().isOpen(nowMillis))
+                .max(Comparator.comparingLong(stored -> stored.request().askedMillis()));
+    }
+
+    /** An open request for the same change that was described differently, because its subject has changed since. */
+    private static Optional<StoredRequest> outdated(
+            ProposedChange change, List<StoredRequest> similar, long nowMillis) {
+        return similar.stream()
+                .filter(stored -> stored.request().isOpen(nowMillis)
+                        && !stored.request().text().equals(change.text()))
                 .max(Comparator.comparingLong(stored -> stored.request().askedMillis()));
     }
 

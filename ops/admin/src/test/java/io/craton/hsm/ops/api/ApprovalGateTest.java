@@ -50,13 +50,15 @@ class ApprovalGateTest {
             Map.of(AdminOperation.TOKEN_INIT, 2, AdminOperation.OBJECT_DESTROY, 2), fixture, fixture.sessions);
     private final List<String> done = new ArrayList<>();
     private RouteResult<Done> next = RouteResult.of(Done.DONE);
+    private int keys = 41;
 
     private final Route<Init, Done> init =
             gate.before(new Route<>(AdminOperation.TOKEN_INIT, Init.class, Done.class, call -> {
-                done.add(call.parameter("slot") + call.request().label());
-                call.request().soPin().close();
-                return next;
-            }));
+                        done.add(call.parameter("slot") + call.request().label());
+                        call.request().soPin().close();
+                        return next;
+                    })
+                    .describedAs(call -> "Initialise " + call.request().label() + ": destroys " + keys + " keys"));
 
     private final Route<Nothing, Done> destroy =
             gate.before(new Route<>(AdminOperation.OBJECT_DESTROY, Nothing.class, Done.class, call -> {
@@ -157,7 +159,23 @@ class ApprovalGateTest {
 
         assertThat(entry.request())
                 .isEqualTo("POST /api/v1/slots/1/token {\"label\":\"a\\u202eb\\\" 1\",\"soPin\":\"(secret)\"}");
+        assertThat(entry.description()).isEqualTo("Initialise a\\u202eb\" 1: destroys 41 keys");
         assertThat(entry.toString()).doesNotContain("geheim");
+    }
+
+    @Test
+    void anApprovalDoesNotCoverMoreThanItsApproversWereTold() {
+        String id = pending(init(ANNE, "x", "1234"));
+        approve(BOB, id);
+        approve(CAROL, id);
+        keys++;
+
+        RouteResult<Done> again = init(ANNE, "x", "1234");
+
+        assertThat(pending(again)).isNotEqualTo(id);
+        assertThat(((RouteResult.Pending<Done>) again).approval().words())
+                .contains("destroys 42 keys", id + ": Outdated");
+        assertThat(done).isEmpty();
     }
 
     @Test

@@ -75,6 +75,7 @@ class ApprovedExecutionTest {
     private volatile Optional<String> certificateGroup = Optional.of("operators");
     private volatile UnaryOperator<String> storedText = UnaryOperator.identity();
     private volatile Supplier<Optional<ProblemKind>> duringExecution = Optional::empty;
+    private volatile ChangeSummary summary = ChangeSummary.of("Drain node n3").basedOn(1);
     private int requests;
 
     private final Node n1 = new Node("n1", SecondFactorPolicy.NONE);
@@ -114,6 +115,17 @@ class ApprovedExecutionTest {
                             Act.detail("approval", id),
                             Act.detail("approvedBy", List.of(BOB.id(), CAROL.id()))));
         });
+    }
+
+    @Test
+    void doesNotExecuteAChangeWhoseSubjectHasChangedSinceItWasRequested() {
+        String id = n1.submit(ANNE);
+        assertThat(n1.approve(BOB, id).description()).isEqualTo("Drain node n3");
+        summary = ChangeSummary.of("Drain node n3").basedOn(2);
+
+        assertThat(n1.approveAndWait(CAROL, id).failure()).contains("needs a new approval");
+        assertThat(n1.submit(ANNE)).isNotEqualTo(id);
+        assertThat(executed).isEmpty();
     }
 
     /** Backups and audit exports concern the node that received the request. */
@@ -436,12 +448,14 @@ class ApprovedExecutionTest {
             access = FakeNode.with(signIn, service);
             drain = new ApprovalGate(Map.of(AdminOperation.NODE_DRAIN, 2), access, sessions)
                     .before(new Route<>(AdminOperation.NODE_DRAIN, Drain.class, Drained.class, call -> {
-                        executed.add(name + ": " + call.caller().id().name() + " drains " + call.parameter("node"));
-                        return duringExecution
-                                .get()
-                                .map(kind -> RouteResult.<Drained>refused(kind, "Quorum would be lost."))
-                                .orElseGet(() -> RouteResult.of(new Drained(name)));
-                    }));
+                                executed.add(
+                                        name + ": " + call.caller().id().name() + " drains " + call.parameter("node"));
+                                return duringExecution
+                                        .get()
+                                        .map(kind -> RouteResult.<Drained>refused(kind, "Quorum would be lost."))
+                                        .orElseGet(() -> RouteResult.of(new Drained(name)));
+                            })
+                            .describedBy(_ -> RouteResult.of(summary)));
         }
 
         RouteResult<?> drain(Operator operator, String node) {

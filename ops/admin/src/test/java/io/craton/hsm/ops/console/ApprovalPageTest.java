@@ -35,7 +35,7 @@ class ApprovalPageTest {
 
     private static String entry(String id, String operator, boolean open) {
         return """
-                {"approval":"%s","operator":"%s","request":"PUT /<x>","needed":2,"open":%s,"words":"waits",
+                {"approval":"%s","operator":"%s","description":"PUT /<x>","needed":2,"open":%s,"words":"waits",
                  "approvedBy":[{"operator":"ldap:carol","at":"2026-12-20T10:00:00Z"}],
                  "askedAt":"2026-12-20T10:00:00Z","until":"2026-12-21T10:00:00Z"}""".formatted(id, operator, open);
     }

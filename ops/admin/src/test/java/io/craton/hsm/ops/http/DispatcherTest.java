@@ -58,7 +58,7 @@ class DispatcherTest {
                 }
                 if (call.request().name().equals("waits")) {
                     return new RouteResult.Pending<>(
-                            new PendingApproval("a1", 2, carriedOut.get(), "2026-12-21T10:00:00Z", "Wait."));
+                            new PendingApproval("a1", "Drain", 2, carriedOut.get(), "2026-12-21T10:00:00Z", "Wait."));
                 }
                 if (call.request().name().equals("approved")) {
                     return new RouteResult.Approved<>(

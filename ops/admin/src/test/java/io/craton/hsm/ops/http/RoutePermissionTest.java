@@ -21,6 +21,8 @@ import io.craton.hsm.ops.api.TokenSessions;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.CallerGate.Decision;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -121,11 +123,31 @@ class RoutePermissionTest {
                             && route.access() instanceof Access.Needs
                             && !harmless.contains(route.operation()));
             if (route.operation().supportsApproval()) {
-                assertThat(route.request().getRecordComponents())
-                        .allSatisfy(field -> assertThat(field.getType())
-                                .as("a field that approvers can be shown")
-                                .isIn(String.class, Integer.class, long.class, Boolean.class, Pin.class));
+                assertThat(route.describer())
+                        .as("the description of " + route.operation().id())
+                        .isNotNull();
+                assertApproversCanBeShown(route.request());
             }
+        }
+    }
+
+    private static void assertApproversCanBeShown(Type type) {
+        if (type instanceof ParameterizedType list && list.getRawType() == List.class) {
+            assertApproversCanBeShown(list.getActualTypeArguments()[0]);
+        } else if (type instanceof Class<?> nested && nested.isRecord()) {
+            Stream.of(nested.getRecordComponents()).forEach(field -> assertApproversCanBeShown(field.getGenericType()));
+        } else if (!(type instanceof Class<?> constants && constants.isEnum())) {
+            assertThat(type)
+                    .as("a field that approvers can be shown")
+                    .isIn(
+                            String.class,
+                            Integer.class,
+                            int.class,
+                            Long.class,
+                            long.class,
+                            Boolean.class,
+                            boolean.class,
+                            Pin.class);
         }
     }
 

@@ -186,7 +186,8 @@ class ClusterOperationsTest {
 
     @Test
     void doesNotReportAPendingApprovalAsSuccess() {
-        PendingApproval pending = new PendingApproval("00ff", 2, 0, "tomorrow", "Request 00ff needs approval.");
+        PendingApproval pending =
+                new PendingApproval("00ff", "Drain", 2, 0, "tomorrow", "Request 00ff needs approval.");
         routes = List.of(new Route<Removal, Route.Done>(
                 AdminOperation.NODE_REMOVE, Removal.class, Route.Done.class, _ -> new RouteResult.Pending<>(pending)));
 

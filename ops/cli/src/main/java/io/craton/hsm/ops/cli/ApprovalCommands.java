@@ -22,6 +22,11 @@ final class ApprovalCommands {
 
     private ApprovalCommands() {}
 
+    /** Nodes of an older build send no description. */
+    private static String change(JsonNode approval) {
+        return approval.path("description").asText(approval.path("request").asText());
+    }
+
     @Command(
             name = "list",
             description = "List pending and recently closed requests: your own, and those for changes that you are"
@@ -35,16 +40,25 @@ final class ApprovalCommands {
         }
 
         private static String table(JsonNode found) {
-            TextTable table = new TextTable("APPROVAL", "OPERATOR", "REQUEST", "EXPIRES", "STATE");
+            TextTable table = new TextTable("APPROVAL", "REQUESTED BY", "STATE", "APPROVED BY", "EXPIRES", "CHANGE");
             for (JsonNode approval : found.path("approvals")) {
                 table.row(
                         approval.path("approval").asText(),
                         approval.path("operator").asText(),
-                        approval.path("request").asText(),
-                        approval.path("until").asText(),
-                        approval.path("words").asText());
+                        approval.path("state").asText(),
+                        approvers(approval),
+                        approval.path("open").asBoolean()
+                                ? approval.path("until").asText()
+                                : "-",
+                        change(approval));
             }
             return table.toString();
+        }
+
+        private static String approvers(JsonNode approval) {
+            var names = approval.path("approvedBy").findValuesAsText("operator");
+            return names.size() + " of " + approval.path("needed").asInt()
+                    + (names.isEmpty() ? "" : ": " + String.join(", ", names));
         }
     }
 
@@ -62,8 +76,9 @@ final class ApprovalCommands {
             print(found, () -> {
                 TextTable facts = new TextTable(
                                 "APPROVAL", found.path("approval").asText())
-                        .row("request", found.path("request").asText())
+                        .row("change", change(found))
                         .row("operation", found.path("operation").asText())
+                        .row("API request", found.path("request").asText())
                         .row("requested by", found.path("operator").asText())
                         .row("requested at", found.path("askedAt").asText())
                         .row("expires", found.path("until").asText())
