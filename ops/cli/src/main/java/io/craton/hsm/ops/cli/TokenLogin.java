@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select a token and its PIN. Opens a token session for the duration of one command. */
-class TokenLogin {
-    @Option(names = "--slot", required = true, paramLabel = "N", description = "Slot number.")
-    private int slot;
+class TokenLogin extends TokenOption {
 
     @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
     private @Nullable String pinFile;
@@ -55,6 +53,7 @@ class TokenLogin {
     }
 
     private String open(AdminClient client) throws CliException {
+        int slot = slot(client);
         try (RequestBody body = new RequestBody()) {
             if (needsPin()) {
                 char[] pin = SecretSource.read(pinFile, "User PIN");
