@@ -2,13 +2,10 @@
 <!-- One line for each event, on standard output: the launcher or the service manager decides where it goes. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <property name="prefix.plain" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{24}"/>
-  <!-- systemd's journal records the time itself, and takes the priority from a prefix (sd-daemon(3)). -->
-  <property name="prefix.journal"
-            value="&lt;%replace(%replace(%replace(%level){'ERROR', '3'}){'WARN', '4'}){'[A-Z]+', '6'}&gt;%logger{24}"/>
   <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder>
-      <pattern>${prefix.${craton.log-format:-plain}} [%thread] %replace(%msg){'[\r\n]+', ' | '}%n%ex</pattern>
+    <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
+      <layout class="io.craton.hsm.ops.node.LogLayout"/>
+      <charset>UTF-8</charset>
     </encoder>
   </appender>
   <appender name="RECENT" class="io.craton.hsm.ops.node.RecentLogAppender"/>

@@ -158,6 +158,13 @@ public enum AdminOperation {
             "/api/v1/diagnostics",
             OPERATE_NODES,
             "Collect the settings, recent log, threads and JVM facts of this node"),
+    LOG_SHOW("log.show", GET, "/api/v1/log", VIEW_STATUS, "Show the log levels of this node"),
+    LOG_SET_LEVEL(
+            "log.set-level",
+            PUT,
+            "/api/v1/log/{component}",
+            OPERATE_NODES,
+            "Change a log level of this node for a limited time"),
     MECHANISM_LIST(
             "mechanism.list", GET, "/api/v1/mechanisms", VIEW_STATUS, "List mechanisms with their usage and latency"),
     SELF_TEST_LIST(

@@ -2,6 +2,7 @@ package io.craton.hsm.ops;
 
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.node.LogLayout;
 import io.craton.hsm.ops.node.NodeStartException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.PrintWriter;
@@ -30,7 +31,10 @@ abstract class ConfiguredCommand implements Callable<Integer> {
     public final Integer call() {
         PrintWriter err = spec.commandLine().getErr();
         try {
-            run(NodeConfiguration.load(config));
+            NodeConfiguration configuration = NodeConfiguration.load(config);
+            LogLayout.configure(
+                    configuration.logFormat(), configuration.node().name(), ProcessEnvironment.logsToJournal());
+            run(configuration);
             return ExitCode.OK;
         } catch (ConfigurationException e) {
             e.problems().forEach(problem -> err.println("craton: " + problem));

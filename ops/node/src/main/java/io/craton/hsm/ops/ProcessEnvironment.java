@@ -18,15 +18,16 @@ final class ProcessEnvironment {
 
     private ProcessEnvironment() {}
 
-    /** Call before anything logs or resolves a name, because these settings are read only once. */
+    /** Call before anything resolves a name, because these settings are read only once. */
     static void prepare() {
         Security.setProperty("networkaddress.cache.ttl", KNOWN_NAME_SECONDS);
         Security.setProperty("networkaddress.cache.negative.ttl", UNKNOWN_NAME_SECONDS);
         // gRPC has its own cache, and reads a system property of the same name.
         System.setProperty("networkaddress.cache.ttl", KNOWN_NAME_SECONDS);
-        if (isJournal(System.getenv("JOURNAL_STREAM"), Path.of("/proc/self/fd/1"))) {
-            System.setProperty("craton.log-format", "journal");
-        }
+    }
+
+    static boolean logsToJournal() {
+        return isJournal(System.getenv("JOURNAL_STREAM"), Path.of("/proc/self/fd/1"));
     }
 
     /**

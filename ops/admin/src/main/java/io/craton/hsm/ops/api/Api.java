@@ -43,6 +43,7 @@ public final class Api {
                         new SelfTestResource(node).routes(),
                         new MechanismResource(node).routes(),
                         new ConfigurationResource(configuration).routes(),
+                        new LogResource(configuration.node().name()).routes(),
                         new DiagnosticsResource(configuration, version).routes(),
                         new ProviderResource(configuration, node).routes(),
                         new OperatorResource(node).routes(),

@@ -115,6 +115,7 @@ class RoutePermissionTest {
                 AdminOperation.TOKEN_SESSION_CLOSE,
                 AdminOperation.PROVIDER_TEST,
                 AdminOperation.DIAGNOSTICS_COLLECT,
+                AdminOperation.LOG_SET_LEVEL,
                 AdminOperation.SELF_TEST_RUN);
         for (Route<?, ?> route : routes) {
             assertThat(route.operation().supportsApproval())

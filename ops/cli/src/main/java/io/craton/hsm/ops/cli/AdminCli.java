@@ -100,6 +100,7 @@ public final class AdminCli {
         commands.put("approval", ApprovalCommands.class);
         commands.put("mechanism", MechanismCommands.class);
         commands.put("fips", FipsCommands.class);
+        commands.put("log", LogCommands.class);
         commands.put("backup", BackupCommands.class);
         commands.put("audit", AuditCommands.class);
         commands.put("support-bundle", SupportBundleCommand.class);

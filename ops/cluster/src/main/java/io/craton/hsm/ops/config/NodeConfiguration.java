@@ -49,6 +49,7 @@ public record NodeConfiguration(
         Map<AdminOperation, Integer> approvals,
         Crypto crypto,
         Limits limits,
+        LogFormat logFormat,
         EffectiveSettings settings) {
     /** The system property that holds the directory of the provider jars. The launchers set it. */
     public static final String BACKENDS_PROPERTY = "craton.backends-directory";

@@ -88,6 +88,7 @@ final class NodeConfigurationReader {
                 approvals(root, admin, signIn),
                 CryptoSection.read(root.optionalSection("crypto"), root.optionalSection("algorithms")),
                 limits(root.optionalSection("limits")),
+                LogFormat.read(root.optionalSection("log")),
                 settings);
         root.refuseUnknownKeys();
         if (!problems.isEmpty()) {
