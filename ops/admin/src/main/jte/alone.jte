@@ -20,6 +20,7 @@
 <title>${title} · ${cluster} · Craton HSM</title>
 <link rel="icon" href="${assets.address("icon.svg")}">
 <link rel="stylesheet" href="${assets.address("console.css")}">
+<script src="${assets.address("console.js")}" defer></script>
 </head>
 <body class="alone">
 <main class="card sign-in">

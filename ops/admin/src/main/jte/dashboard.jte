@@ -3,6 +3,5 @@
 @param String live
 @template.layout(frame = frame, content = @`
 <p class="stream" id="stream" hidden>Connection to this node lost. The data shown is out of date. Reconnecting…</p>
-<p class="unseen" id="said" role="status"></p>
 <div id="live">$unsafe{live}</div>
 `)

@@ -1,7 +1,11 @@
 @import gg.jte.Content
 @import io.craton.hsm.ops.console.Frame
 @import io.craton.hsm.ops.console.Frame.Section
+@import java.util.List
+@import java.util.Map
 @param Frame frame
+@param String lead = ""
+@param Content actions = null
 @param Content content
 <!doctype html>
 <html lang="en">
@@ -19,32 +23,40 @@
 <body>
 <a class="skip" href="#main">Skip to content</a>
 <header class="top">
+  <button type="button" class="icon menu" id="menu" aria-label="Menu" aria-controls="nav" aria-expanded="false"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 4h12M2 8h12M2 12h12"/></svg></button>
   <a class="brand" href="/"><span class="mark" aria-hidden="true"></span>Craton HSM</a>
   <span class="where">${frame.cluster()} <span class="muted">on ${frame.node()}</span></span>
-  <button type="button" class="menu" id="menu" aria-controls="nav" aria-expanded="false">Menu</button>
-  <form class="who" method="post" action="/sign-out">
-    <input type="hidden" name="form-token" value="${frame.formToken()}">
-    <span class="name" title="${frame.operator().id().toString()}">${frame.operator().id().name()}</span>
-    <button type="submit" class="quiet">Sign out</button>
-  </form>
+  <button type="button" class="plain zone" command="show-modal" commandfor="time-zone" aria-haspopup="dialog"><span class="unseen">Time zone: </span>${frame.times().zone().getId()}</button>
+  <div class="actions who">
+    <button type="button" class="plain opens" popovertarget="account"><span class="unseen">Account: </span><span class="name">${frame.operator().id().name()}</span></button>
+    <div id="account" popover>
+      <p class="muted small">Signed in as ${frame.operator().id().toString()}</p>
+      <button type="button" command="show-modal" commandfor="time-zone" aria-haspopup="dialog">Time zone</button>
+      <button type="button" command="show-modal" commandfor="shortcuts" aria-haspopup="dialog">Keyboard shortcuts</button>
+      @template.ui.action(frame = frame, label = "Sign out", action = "/sign-out")
+    </div>
+  </div>
 </header>
 <nav id="nav" aria-label="Pages">
-  <ul>
-    @for(Section section : frame.sections())
-      <li>
-        @if(section == frame.section())
-          <a href="${section.path()}" aria-current="page">${section.title()}</a>
-        @else
-          <a href="${section.path()}">${section.title()}</a>
-        @endif
-      </li>
+  <div>
+    @for(Map.Entry<String, List<Section>> group : frame.sections().entrySet())
+      @if(!group.getKey().isEmpty())<p>${group.getKey()}</p>@endif
+      <ul>
+        @for(Section section : group.getValue())
+          <li><a href="${section.path()}" data-key="${section.key()}" aria-current="${section == frame.section() ? "page" : null}">${section.title()}</a></li>
+        @endfor
+      </ul>
     @endfor
-  </ul>
+  </div>
 </nav>
 <main id="main" tabindex="-1">
   <div class="heading">
-    <h1>${frame.title()}</h1>
-    <p class="cli"><span class="muted">Command line</span> <code>${frame.commandLine()}</code></p>
+    <div>
+      <h1>${frame.title()}</h1>
+      @if(!lead.isEmpty())<p class="muted">${lead}</p>@endif
+    </div>
+    @if(actions != null)<div class="row">${actions}</div>@endif
+    @template.ui.cli(command = frame.commandLine())
   </div>
   @if(frame.notice().isPresent())
     <div class="notice ${frame.notice().get().good() ? "good" : "bad"}" role="${frame.notice().get().good() ? "status" : "alert"}">
@@ -56,5 +68,7 @@
   @endif
   ${content}
 </main>
+<p id="said" class="unseen" role="status"></p>
+@template.preferences(frame = frame)
 </body>
 </html>

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The audit page: this node's records and the integrity status of all nodes' logs. Thread-safe. */
-final class AuditPages {
+final class AuditPages implements Area {
     /** Query parameter that makes the page poll for new records. */
     static final String FOLLOW = "follow";
 
@@ -24,6 +24,11 @@ final class AuditPages {
     AuditPages(RouteCaller api, PageWriter writer) {
         this.api = api;
         this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/audit", this::audit);
     }
 
     Page audit(SignedInRequest request, PageRequest parameters) {

@@ -6,40 +6,36 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.util.List;
 import java.util.Map;
 
-/** The cluster-wide pages: dashboard, nodes, mechanisms and self-tests. Thread-safe. */
-final class ClusterPages {
+/** The cluster-wide pages: nodes, mechanisms and self-tests. Thread-safe. */
+final class ClusterPages implements Area {
     private final RouteCaller api;
     private final PageWriter writer;
-    private final LiveStatus status;
 
-    ClusterPages(RouteCaller api, PageWriter writer, LiveStatus status) {
+    ClusterPages(RouteCaller api, PageWriter writer) {
         this.api = api;
         this.writer = writer;
-        this.status = status;
     }
 
-    Page dashboard(SignedInRequest request) {
-        Frame frame = writer.frame(request, Section.DASHBOARD, "Dashboard", CommandLines.STATUS);
-        return writer.page("dashboard.jte", frame, Map.of("live", live(status.now(request.caller()))));
-    }
-
-    /** Renders the part of the dashboard that is updated every second. */
-    String live(LiveStatus.Now now) {
-        return switch (now.cluster()) {
-            case Reply.Answered(JsonNode value) ->
-                writer.part(
-                        "live.jte",
-                        Map.of(
-                                "cluster",
-                                value,
-                                "sealed",
-                                now.sealed().orElse(MissingNode.getInstance()),
-                                "uses",
-                                now.uses()));
-            case Reply.Refused it -> writer.part("away.jte", Map.of("title", it.title(), "detail", it.detail()));
-        };
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/nodes", (request, _) -> nodes(request));
+        routes.page("/mechanisms", (request, _) -> mechanisms(request));
+        routes.page("/self-tests", (request, _) -> selfTests(request));
+        routes.change(Change.of("/nodes/{node}/drain", AdminOperation.NODE_DRAIN, "/nodes", "Drain setting changed.")
+                .with(List.of("draining"), List.of("draining")));
+        routes.change(Change.of(
+                        "/groups/{group}/leader",
+                        AdminOperation.GROUP_TRANSFER_LEADERSHIP,
+                        "/nodes",
+                        "Leadership transferred.")
+                .with("node"));
+        routes.change(Change.of("/nodes/add", AdminOperation.NODE_ADD, "/nodes", "")
+                .with(List.of("name", "host", "raftPort", "actorPort"), List.of("raftPort", "actorPort")));
+        routes.change(Change.of("/nodes/{node}/remove", AdminOperation.NODE_REMOVE, "/nodes", "")
+                .with(List.of("force"), List.of("force")));
     }
 
     Page nodes(SignedInRequest request) {

@@ -26,6 +26,13 @@ final class CommandLines {
         return "craton-admin session list --slot " + number(slot);
     }
 
+    /** Quotes any text as one argument for a POSIX shell. Control characters are dropped. */
+    static String quoted(String text) {
+        return text.matches("[A-Za-z0-9_][A-Za-z0-9_.:/@=-]*")
+                ? text
+                : "'" + text.replaceAll("\\p{Cntrl}", "").replace("'", "'\\''") + "'";
+    }
+
     /** Operators copy these commands into a shell, so only numbers are taken from the URL. */
     private static String number(String text) {
         return text.matches("\\d{1,20}") ? text : "0";

@@ -11,6 +11,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,8 +25,8 @@ public final class Console implements AutoCloseable {
 
     private final Assets assets;
     private final PageWriter writer;
-    private final Pages pages;
-    private final Changes changes;
+    private final DashboardPages dashboard;
+    private final Routes routes;
     private final ConsoleAuthenticator authenticator;
     private final SignInSteps signIn;
     private final LiveStatus status;
@@ -37,9 +38,9 @@ public final class Console implements AutoCloseable {
         this.assets = assets;
         this.status = new LiveStatus(api, node);
         this.writer = new PageWriter(node, cluster, assets);
-        this.pages = new Pages(api, writer, status);
-        this.changes = new Changes(api);
-        this.authenticator = new ConsoleAuthenticator(gate, node, changes);
+        this.dashboard = new DashboardPages(writer, status);
+        this.routes = Areas.routes(api, writer, dashboard);
+        this.authenticator = new ConsoleAuthenticator(gate, node, api);
         this.signIn = new SignInSteps(gate, node, authenticator, new SignInPages(writer));
     }
 
@@ -72,18 +73,23 @@ public final class Console implements AutoCloseable {
         config.routes.addHttpHandler(HandlerType.GET, "/assets/{digest}/{name}", this::asset);
         addSignIn(config);
         config.routes.addHttpHandler(
-                HandlerType.POST, "/sign-out", context -> change(context, request -> authenticator.signOut(context)));
+                HandlerType.POST,
+                "/sign-out",
+                context -> change(context, _ -> Response.redirect(context, authenticator.signOut(context))));
         config.routes.addHttpHandler(HandlerType.GET, "/events", this::events);
-        pages.all()
+        routes.pages()
                 .forEach((path, page) -> config.routes.addHttpHandler(
                         HandlerType.GET,
                         path,
                         context -> page(context, request -> page.render(request, PageRequest.of(context)))));
-        changes.all()
-                .forEach(change -> config.routes.addHttpHandler(
+        routes.forms()
+                .forEach((path, form) -> config.routes.addHttpHandler(
                         HandlerType.POST,
-                        change.path(),
-                        context -> change(context, request -> changes.make(change, request, context.pathParamMap()))));
+                        path,
+                        context -> change(
+                                context,
+                                request -> Response.result(
+                                        context, request.session(), form.handle(request, PageRequest.of(context))))));
         config.routes.error(404, context -> page(context, writer::notFound));
         config.routes.error(405, context -> page(context, writer::notFound));
         config.routes.exception(
@@ -127,8 +133,8 @@ public final class Console implements AutoCloseable {
                         request -> Response.html(context, render.apply(request)), () -> Response.toSignIn(context));
     }
 
-    /** Checks the form's token and origin, makes the change, and redirects to the path that {@code make} returns. */
-    private void change(Context context, Function<SignedInRequest, String> make) throws IOException {
+    /** Checks the form's token and origin, and then lets {@code make} make the change and respond. */
+    private void change(Context context, Consumer<SignedInRequest> make) throws IOException {
         Optional<SignedInRequest> request = authenticator.authenticate(context, true);
         if (request.isEmpty()) {
             Response.toSignIn(context);
@@ -136,7 +142,7 @@ public final class Console implements AutoCloseable {
         }
         try (Form form = CsrfGuard.read(context).orElseGet(Form::new)) {
             if (CsrfGuard.accepts(context, form, request.get().session().formToken())) {
-                Response.redirect(context, make.apply(request.get().with(form)));
+                make.accept(request.get().with(form));
             } else {
                 LOG.warn(
                         "rejected a console form from {}: wrong form token or origin",
@@ -152,7 +158,7 @@ public final class Console implements AutoCloseable {
             return;
         }
         Response.headers(context);
-        status.stream(context, () -> authenticator.authenticate(context, false), pages::live);
+        status.stream(context, () -> authenticator.authenticate(context, false), dashboard::live);
     }
 
     @Override

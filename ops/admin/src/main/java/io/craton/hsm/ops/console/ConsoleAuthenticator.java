@@ -37,11 +37,11 @@ final class ConsoleAuthenticator implements AutoCloseable {
     private final ScheduledExecutorService cleanup = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-console-sign-ins").factory());
 
-    ConsoleAuthenticator(SessionGate gate, NodeAccess node, Changes changes) {
+    ConsoleAuthenticator(SessionGate gate, NodeAccess node, RouteCaller api) {
         this.gate = gate;
         this.node = node;
         this.sessions = new LocalSessions(
-                session -> session.use(Optional.empty()).ifPresent(opened -> changes.leave(session.owner(), opened)));
+                session -> session.use(Optional.empty()).ifPresent(opened -> opened.close(api, session.owner())));
         long every = CLEANUP_INTERVAL.toMillis();
         var _ = cleanup.scheduleWithFixedDelay(this::closeEndedSessions, every, every, TimeUnit.MILLISECONDS);
     }
@@ -53,7 +53,9 @@ final class ConsoleAuthenticator implements AutoCloseable {
             return Optional.empty();
         }
         try (SessionToken token = presented.get()) {
-            return authenticate(token, chain(context.req()), context.ip(), keepsAlive);
+            return authenticate(token, chain(context.req()), context.ip(), keepsAlive)
+                    .map(request -> request.with(
+                            Cookies.ZONE.text(context).map(Times::in).orElse(Times.UTC)));
         }
     }
 

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.console;
 
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.http.RouteCaller;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -12,7 +14,17 @@ final class ConsoleSession {
     private final AtomicReference<Optional<OpenToken>> token = new AtomicReference<>(Optional.empty());
 
     /** The operator's token session, with the ID that the API assigned. */
-    record OpenToken(String slot, String tokenSession, boolean loggedIn) {}
+    record OpenToken(String slot, String tokenSession, boolean loggedIn) {
+        /** Closes an abandoned token session. Failures are ignored, since the session may have ended already. */
+        void close(RouteCaller api, RouteCaller.Caller caller) {
+            var _ = api.ask(
+                    caller,
+                    AdminOperation.TOKEN_SESSION_CLOSE,
+                    Map.of(AdminOperation.TOKEN_SESSION, tokenSession),
+                    Map.of(),
+                    new byte[0]);
+        }
+    }
 
     ConsoleSession(RouteCaller.Caller owner, String formToken) {
         this.owner = owner;

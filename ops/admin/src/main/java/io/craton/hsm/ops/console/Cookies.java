@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The console's cookies. All are {@code __Host-} cookies with {@code Secure} and {@code HttpOnly}, so they are limited
- * to this host and hidden from scripts.
+ * The console's cookies. Those that the node sets are {@code __Host-} cookies with {@code Secure} and {@code HttpOnly},
+ * so they are limited to this host and hidden from scripts.
  */
 enum Cookies {
     /** The sign-in token. Lasts until the browser is closed. */
@@ -20,7 +20,9 @@ enum Cookies {
     PENDING("__Host-craton-sign-in", "Strict", Optional.of(Duration.ofMinutes(5))),
 
     /** The state of an OpenID sign-in. It is {@code Lax} because the browser returns from the provider's site. */
-    PROVIDER("__Host-craton-oidc", "Lax", Optional.of(Duration.ofMinutes(10)));
+    PROVIDER("__Host-craton-oidc", "Lax", Optional.of(Duration.ofMinutes(10))),
+    /** The operator's time zone. The console's script sets it; the node only reads it. */
+    ZONE("__Host-craton-zone", "Strict", Optional.empty());
 
     private final String cookie;
     private final String sameSite;

@@ -18,8 +18,8 @@ final class CsrfGuard {
     /** The name of the hidden field that carries the CSRF token. */
     static final String TOKEN = "form-token";
 
-    /** The largest form is the one for key generation: a label, an ID and a few short fields. */
-    static final int MAX_BYTES = 8 * 1024;
+    /** The largest form is the one for importing a key and its certificates as PEM. */
+    static final int MAX_BYTES = 48 * 1024;
 
     private CsrfGuard() {}
 

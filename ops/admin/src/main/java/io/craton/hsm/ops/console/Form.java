@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,9 +17,13 @@ import java.util.Optional;
  */
 final class Form implements AutoCloseable {
     /** More than any console form needs. */
-    static final int MAX_FIELDS = 32;
+    static final int MAX_FIELDS = 128;
+
+    /** Ends the name of a field that may occur several times, such as a group of checkboxes. */
+    private static final String LIST = "[]";
 
     private final Map<String, byte[]> fields = new LinkedHashMap<>();
+    private final List<Map.Entry<String, String>> listed = new ArrayList<>();
 
     /** Creates an empty form. */
     Form() {}
@@ -52,9 +57,17 @@ final class Form implements AutoCloseable {
         }
         byte[] name = decoded(body, from, equals);
         byte[] value = decoded(body, Math.min(equals + 1, end), end);
-        return name.length > 0
-                && fields.size() < MAX_FIELDS
-                && fields.put(new String(name, StandardCharsets.UTF_8), value) == null;
+        String key = new String(name, StandardCharsets.UTF_8);
+        if (key.isEmpty() || fields.size() + listed.size() >= MAX_FIELDS || fields.containsKey(key)) {
+            Arrays.fill(value, (byte) 0);
+            return false;
+        }
+        if (key.endsWith(LIST)) {
+            listed.add(Map.entry(key, new String(value, StandardCharsets.UTF_8)));
+        } else {
+            fields.put(key, value);
+        }
+        return true;
     }
 
     private static byte[] decoded(byte[] body, int from, int end) {
@@ -86,6 +99,15 @@ final class Form implements AutoCloseable {
     String text(String name) {
         byte[] value = fields.get(name);
         return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the values of all fields called {@code name[]} that are not blank. They must not be secret. */
+    List<String> texts(String name) {
+        return listed.stream()
+                .filter(entry -> entry.getKey().equals(name + LIST))
+                .map(Map.Entry::getValue)
+                .filter(value -> !value.isBlank())
+                .toList();
     }
 
     /** Returns a secret field. The caller must wipe it. */
@@ -149,6 +171,7 @@ final class Form implements AutoCloseable {
     public void close() {
         fields.values().forEach(value -> Arrays.fill(value, (byte) 0));
         fields.clear();
+        listed.clear();
     }
 
     /** Sized for the largest form, so that the buffer never grows and leaves no copy behind. Wiped on close. */

@@ -52,9 +52,12 @@ public final class Format {
                 : seconds / 86_400 + " days";
     }
 
-    /** The time since an ISO 8601 instant. */
+    /** The time since or until an ISO 8601 instant. */
     public static String ago(String instant) {
         long seconds = Duration.between(Instant.parse(instant), Instant.now()).toSeconds();
+        if (seconds < -2) {
+            return "in " + duration(-seconds);
+        }
         return seconds <= 2 ? "just now" : duration(seconds) + " ago";
     }
 

@@ -1,9 +1,13 @@
 package io.craton.hsm.ops.console;
 
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,29 +26,47 @@ public record Frame(
         Operator operator,
         String formToken,
         Optional<Notice> notice,
+        Times times,
         Assets assets) {
     /** The success or failure message shown after a change. */
     public record Notice(boolean good, String title, String detail) {}
 
     /** A navigation entry. */
     public enum Section {
-        DASHBOARD("/", "Dashboard"),
-        NODES("/nodes", "Nodes"),
-        TOKENS("/slots", "Tokens"),
-        OBJECTS("/objects", "Objects"),
-        SESSIONS("/sessions", "Sessions"),
-        MECHANISMS("/mechanisms", "Mechanisms"),
-        SELF_TESTS("/self-tests", "Self-tests"),
-        APPROVALS("/approvals", "Approvals"),
-        OPERATORS("/operators", "Operators"),
-        AUDIT("/audit", "Audit");
+        DASHBOARD("", "/", "Dashboard", 'd', AdminOperation.CLUSTER_SHOW),
 
+        OBJECTS("Keys and access", "/objects", "Keys", 'k', AdminOperation.OBJECT_LIST),
+
+        APPLICATIONS("Keys and access", "/applications", "Applications", 'a', AdminOperation.CLUSTER_SHOW),
+
+        TOKENS("Keys and access", "/slots", "Tokens", 't', AdminOperation.TOKEN_LIST),
+
+        SESSIONS("Keys and access", "/sessions", "Sessions", 's', AdminOperation.SESSION_LIST),
+
+        APPROVALS("Oversight", "/approvals", "Approvals", 'p', AdminOperation.APPROVAL_LIST),
+
+        AUDIT("Oversight", "/audit", "Audit", 'u', AdminOperation.AUDIT_SEARCH),
+
+        OPERATORS("Oversight", "/operators", "Operators", 'o', AdminOperation.PROVIDER_LIST),
+
+        NODES("Cluster", "/nodes", "Nodes", 'n', AdminOperation.CLUSTER_SHOW),
+
+        MECHANISMS("Cluster", "/mechanisms", "Mechanisms", 'm', AdminOperation.MECHANISM_LIST),
+
+        SELF_TESTS("Cluster", "/self-tests", "Self-tests", 'e', AdminOperation.SELF_TEST_LIST);
+
+        private final String group;
         private final String path;
         private final String title;
+        private final char key;
+        private final AdminOperation needs;
 
-        Section(String path, String title) {
+        Section(String group, String path, String title, char key, AdminOperation needs) {
+            this.group = group;
             this.path = path;
             this.title = title;
+            this.key = key;
+            this.needs = needs;
         }
 
         public String path() {
@@ -54,16 +76,35 @@ public record Frame(
         public String title() {
             return title;
         }
+
+        /** The key that opens the page when it is pressed after {@code g}. */
+        public char key() {
+            return key;
+        }
     }
 
-    /** The navigation entries. The audit entry is shown only to operators who may read the log. */
-    public List<Section> sections() {
+    /** The navigation entries that the operator may open, by the heading of their group. */
+    public Map<String, List<Section>> sections() {
         return Stream.of(Section.values())
-                .filter(each -> each != Section.AUDIT || may(Permission.READ_AUDIT))
-                .toList();
+                .filter(this::may)
+                .collect(Collectors.groupingBy(each -> each.group, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    public boolean may(Section page) {
+        return may(page.needs);
+    }
+
+    /** Whether to offer an action. The API checks the permission again. */
+    public boolean may(AdminOperation operation) {
+        return operation.permission().map(operator::may).orElse(true);
     }
 
     public boolean may(Permission permission) {
         return operator.may(permission);
+    }
+
+    /** Returns this frame with a title and command that depend on the page's data. */
+    Frame titled(String newTitle, String newCommandLine) {
+        return new Frame(section, newTitle, newCommandLine, cluster, node, operator, formToken, notice, times, assets);
     }
 }

@@ -15,8 +15,13 @@ import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /** The pages for a token's objects, read through the token session that the operator opened. Thread-safe. */
-final class ObjectPages {
+final class ObjectPages implements Area {
     private static final List<String> SEARCH = List.of("labelPart", "objectClass", "keyType", "cursor");
+    private static final Change OPEN = Change.of(
+                    "/slots/{slot}/open", AdminOperation.TOKEN_SESSION_OPEN, "/objects", "Token opened.")
+            .with("pin");
+    private static final Change CLOSE =
+            Change.of("/objects/leave", AdminOperation.TOKEN_SESSION_CLOSE, "/objects", "Token closed.");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -24,6 +29,34 @@ final class ObjectPages {
     ObjectPages(RouteCaller api, PageWriter writer) {
         this.api = api;
         this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/objects", this::objects);
+        routes.page("/objects/{object}", this::object);
+        routes.form(OPEN.path(), this::open);
+        routes.form(CLOSE.path(), this::close);
+        routes.change(Change.of("/objects/make", AdminOperation.KEY_GENERATE, "/objects", "Key generated.")
+                .with(List.of("type", "label", "id", "bits", "curve"), List.of("bits")));
+        routes.change(
+                Change.of("/objects/{object}/destroy", AdminOperation.OBJECT_DESTROY, "/objects", "Object destroyed."));
+    }
+
+    private FormResult open(SignedInRequest request, PageRequest parameters) {
+        Reply reply = OPEN.ask(api, request, parameters.path());
+        reply.answer()
+                .map(value -> new OpenToken(
+                        parameters.pathParam("slot"), value.path("tokenSession").asText(), value.hasNonNull("login")))
+                .flatMap(opened -> request.session().use(Optional.of(opened)))
+                .ifPresent(before -> before.close(api, request.caller()));
+        return OPEN.result(reply, parameters.path());
+    }
+
+    private FormResult close(SignedInRequest request, PageRequest parameters) {
+        FormResult result = CLOSE.make(api, request, parameters.path());
+        var _ = request.session().use(Optional.empty());
+        return result;
     }
 
     Page objects(SignedInRequest request, PageRequest parameters) {

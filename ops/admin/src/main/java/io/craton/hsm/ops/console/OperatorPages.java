@@ -12,12 +12,13 @@ import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The operator and approval pages. Thread-safe. */
-final class OperatorPages {
+/** The operator pages. Thread-safe. */
+final class OperatorPages implements Area {
     private static final Map<Permission, Set<Role>> TABLE = table();
 
     private final RouteCaller api;
@@ -26,6 +27,21 @@ final class OperatorPages {
     OperatorPages(RouteCaller api, PageWriter writer) {
         this.api = api;
         this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/operators", this::operators);
+        routes.change(Change.of(
+                "/providers/{provider}/test", AdminOperation.PROVIDER_TEST, "/operators", "The provider works."));
+        for (AdminOperation operation : List.of(
+                AdminOperation.OPERATOR_UNLOCK,
+                AdminOperation.OPERATOR_ALLOW_ENROLMENT,
+                AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
+                AdminOperation.OPERATOR_END_SESSIONS)) {
+            routes.change(Change.of(operation.path().replace("/api/v1", ""), operation, "/operators", "")
+                    .with(List.of("provider", "name", "hours"), List.of("hours")));
+        }
     }
 
     private static Map<Permission, Set<Role>> table() {
@@ -56,14 +72,6 @@ final class OperatorPages {
                         api.get(request.caller(), AdminOperation.OPERATOR_LIST, Map.of(), query),
                         frame,
                         operators -> page(frame, found, operators)));
-    }
-
-    Page approvals(SignedInRequest request) {
-        Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.APPROVAL_LIST, Map.of(), Map.of()),
-                frame,
-                found -> writer.page("approvals.jte", frame, Map.of("approvals", found.path("approvals"))));
     }
 
     private Page page(Frame frame, JsonNode providers, JsonNode operators) {

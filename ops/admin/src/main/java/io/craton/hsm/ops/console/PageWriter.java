@@ -35,6 +35,7 @@ final class PageWriter {
                 request.operator(),
                 request.session().formToken(),
                 request.session().takeNotice(),
+                request.times(),
                 assets);
     }
 

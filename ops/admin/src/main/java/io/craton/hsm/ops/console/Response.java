@@ -1,8 +1,11 @@
 package io.craton.hsm.ops.console;
 
+import io.craton.hsm.ops.console.Frame.Notice;
 import io.craton.hsm.ops.http.SecurityHeaders;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /** Writes the console's HTTP responses, always with the security headers. */
 final class Response {
@@ -16,7 +19,38 @@ final class Response {
 
     static void html(Context context, Page page) {
         headers(context);
-        context.status(page.status()).contentType("text/html; charset=utf-8").result(page.html());
+        if (!page.fileName().isEmpty()) {
+            context.header("Content-Disposition", "attachment; filename=\"" + page.fileName() + "\"");
+        }
+        context.status(page.status())
+                .contentType(page.contentType())
+                .result(page.html().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Answers a form. The console's script gets a rejection as JSON, so that the form and its input stay open. */
+    static void result(Context context, ConsoleSession session, FormResult result) {
+        switch (result) {
+            case FormResult.Done(Notice notice, String next) -> {
+                session.setNotice(notice);
+                redirect(context, next);
+            }
+            case FormResult.Rejected(String title, String detail, String _)
+            when isScripted(context) -> json(context, Map.of("title", title, "detail", detail));
+            case FormResult.Rejected(String title, String detail, String back) -> {
+                session.setNotice(new Notice(false, title, detail));
+                redirect(context, back);
+            }
+            case FormResult.Shown(Page page) -> html(context, page);
+        }
+    }
+
+    private static boolean isScripted(Context context) {
+        return context.header("X-Console-Form") != null;
+    }
+
+    private static void json(Context context, Map<String, String> value) {
+        headers(context);
+        context.status(200).contentType("application/json").result(Change.json(value));
     }
 
     static void text(Context context, int status, String text) {
@@ -25,6 +59,11 @@ final class Response {
     }
 
     static void redirect(Context context, String path) {
+        if (isScripted(context)) {
+            // The script would follow a redirect itself and so use up the notice.
+            json(context, Map.of("next", path));
+            return;
+        }
         headers(context);
         context.redirect(path, HttpStatus.SEE_OTHER);
     }

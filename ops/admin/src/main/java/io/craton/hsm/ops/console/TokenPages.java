@@ -1,18 +1,14 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller;
-import java.util.HashMap;
 import java.util.Map;
 
-/** The pages for tokens and their sessions. Thread-safe. */
-final class TokenPages {
+/** The pages for tokens. Thread-safe. */
+final class TokenPages implements Area {
     /** Number of entries per page of a list. */
     static final String LIMIT = "50";
-
-    private static final String MAX_APPLICATIONS = "200";
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -20,6 +16,25 @@ final class TokenPages {
     TokenPages(RouteCaller api, PageWriter writer) {
         this.api = api;
         this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/slots", (request, _) -> slots(request));
+        routes.page("/slots/{slot}", (request, parameters) -> slot(request, parameters.pathParam("slot")));
+        routes.change(
+                Change.of("/slots/{slot}/initialise", AdminOperation.TOKEN_INIT, "/slots/{slot}", "Token initialised.")
+                        .with("label", "soPin"));
+        routes.change(Change.of("/slots/{slot}/user-pin", AdminOperation.PIN_RESET, "/slots/{slot}", "User PIN set.")
+                .with("soPin", "newPin"));
+        routes.change(Change.of("/slots/{slot}/unlock", AdminOperation.PIN_UNLOCK, "/slots/{slot}", "PIN unlocked.")
+                .with("pin"));
+        routes.change(Change.of(
+                        "/slots/{slot}/blank",
+                        AdminOperation.TOKEN_DESTROY,
+                        "/slots/{slot}",
+                        "Token destroyed. The slot can be initialised again.")
+                .with("serial"));
     }
 
     Page slots(SignedInRequest request) {
@@ -36,34 +51,5 @@ final class TokenPages {
                 api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of()),
                 frame,
                 value -> writer.page("slot.jte", frame, Map.of("slot", value)));
-    }
-
-    Page sessions(SignedInRequest request, PageRequest parameters) {
-        String slot = parameters.queryParam("slot").orElse("0");
-        Frame frame = writer.frame(request, Section.SESSIONS, "Sessions", CommandLines.sessions(slot));
-        Map<String, String> in = Map.of("slot", slot);
-        Map<String, String> query = new HashMap<>(Map.of("limit", LIMIT));
-        parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()),
-                frame,
-                slots -> writer.answered(
-                        api.get(
-                                request.caller(),
-                                AdminOperation.APPLICATION_LIST,
-                                in,
-                                Map.of("limit", MAX_APPLICATIONS)),
-                        frame,
-                        applications -> writer.answered(
-                                api.get(request.caller(), AdminOperation.SESSION_LIST, in, query),
-                                frame,
-                                sessions -> sessions(frame, slot, slots, applications, sessions))));
-    }
-
-    private Page sessions(Frame frame, String slot, JsonNode slots, JsonNode applications, JsonNode sessions) {
-        return writer.page(
-                "sessions.jte",
-                frame,
-                Map.of("slots", slots.path("slots"), "slot", slot, "applications", applications, "sessions", sessions));
     }
 }

@@ -1,21 +1,240 @@
-// The console works without JavaScript, but the dashboard then does not update.
+// Pages are rendered by the node. This script adds menus, dialogs, shortcuts and live updates.
 "use strict";
 
-const menu = document.getElementById("menu");
-if (menu) {
-  document.documentElement.classList.add("scripted");
-  const setMenu = (open) => {
-    menu.setAttribute("aria-expanded", String(open));
-    document.getElementById("nav").classList.toggle("open", open);
-  };
-  menu.addEventListener("click", () => setMenu(menu.getAttribute("aria-expanded") !== "true"));
-  document.addEventListener("keydown", (event) => {
-    if (event.key === "Escape" && menu.getAttribute("aria-expanded") === "true") {
-      setMenu(false);
-      menu.focus();
-    }
-  });
+const byId = (id) => document.getElementById(id);
+const say = (text) => byId("said") && (byId("said").textContent = text);
+const visible = (root, selector) => [...root.querySelectorAll(selector)].filter((each) => each.checkVisibility());
+
+/** Handles an event for all present and future elements that match the selector. */
+function on(type, selector, handle) {
+  document.addEventListener(type, (event) => {
+    const element = event.target.closest?.(selector);
+    if (element) handle(element, event);
+  }, true);
 }
+
+document.documentElement.classList.add("scripted");
+
+// Time zone. The node formats all times, so it gets the zone in a cookie.
+
+const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+function sendZone() {
+  const name = "__Host-craton-zone=";
+  const sent = () => document.cookie.split("; ").find((each) => each.startsWith(name)) ?? name + "UTC";
+  const before = sent();
+  document.cookie = `${name}${localStorage.getItem("zone") || browserZone}; Path=/; Secure; SameSite=Strict; Max-Age=31536000`;
+  if (sent() !== before && byId("main")) location.reload();
+}
+
+function listZones() {
+  const zones = new Set(["UTC", ...Intl.supportedValuesOf("timeZone")]);
+  byId("zone").replaceChildren(
+    new Option(`Browser's time zone (${browserZone})`, ""), ...[...zones].map((zone) => new Option(zone, zone)));
+  byId("zone").value = localStorage.getItem("zone") ?? "";
+}
+
+on("submit", "#time-zone form", () => {
+  localStorage.setItem("zone", byId("zone").value);
+  sendZone();
+});
+sendZone();
+
+// Navigation on small screens
+
+function showNavigation(open) {
+  byId("menu").setAttribute("aria-expanded", String(open));
+  byId("nav").classList.toggle("open", open);
+}
+
+on("click", "#menu", () => showNavigation(!byId("nav").classList.contains("open")));
+on("click", "[data-unfold]", (button) => button.setAttribute("aria-expanded", button.form.classList.toggle("open")));
+
+// Menus and dialogs
+
+const openerOf = (menu) => document.querySelector(`[popovertarget="${menu.id}"]`);
+
+on("beforetoggle", "[popover]", (menu, event) => {
+  if (event.target !== menu || event.newState !== "open") return;
+  const button = openerOf(menu).getBoundingClientRect();
+  const page = document.documentElement;
+  const below = button.bottom < page.clientHeight * 0.65;
+  const leftwards = button.right > page.clientWidth / 2;
+  Object.assign(menu.style, {
+    margin: "0",
+    top: below ? `${button.bottom + 4}px` : "auto",
+    bottom: below ? "auto" : `${page.clientHeight - button.top + 4}px`,
+    left: leftwards ? "auto" : `${button.left}px`,
+    right: leftwards ? `${page.clientWidth - button.right}px` : "auto",
+  });
+});
+on("toggle", "[popover]", (menu, event) => {
+  if (event.target === menu && event.newState === "open") visible(menu, "a, button, input")[0]?.focus();
+});
+
+function openDialog(dialog, button) {
+  const menu = button?.closest("[popover]");
+  if (menu) {
+    // A dialog inside a closed menu would be hidden with it. Closing the dialog returns the focus to the opener.
+    if (menu.contains(dialog)) document.body.append(dialog);
+    menu.hidePopover();
+    openerOf(menu).focus();
+  }
+  if (dialog.id === "time-zone") listZones();
+  if (dialog.id === "shortcuts") byId("shortcuts-on").checked = !localStorage.getItem("no-shortcuts");
+  dialog.querySelectorAll("form").forEach(showRelevantFields);
+  dialog.showModal();
+  (visible(dialog, "input, select, textarea")[0] ?? dialog.querySelector(".buttons button"))?.focus();
+}
+
+on("click", "button[commandfor]", (button, event) => {
+  event.preventDefault();
+  const dialog = byId(button.getAttribute("commandfor"));
+  if (button.getAttribute("command") === "close") dialog.close();
+  else openDialog(dialog, button);
+});
+on("close", "dialog", (dialog) => {
+  // A closed dialog must not keep PINs or private keys.
+  dialog.querySelector("form[method=post]")?.reset();
+  dialog.querySelector(".problem")?.remove();
+});
+
+// Copying, saving and loading text
+
+on("click", "[data-copy]", async (button) => {
+  try {
+    await navigator.clipboard.writeText(button.dataset.copy);
+  } catch {
+    prompt("Copy this text:", button.dataset.copy);
+    return;
+  }
+  button.classList.add("copied");
+  say("Copied");
+  setTimeout(() => {
+    button.classList.remove("copied");
+    say("");
+  }, 2000);
+});
+on("click", "[data-save]", (button) => {
+  const text = button.closest(".text").querySelector("pre").textContent;
+  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  Object.assign(document.createElement("a"), { href, download: button.dataset.save }).click();
+  URL.revokeObjectURL(href);
+});
+on("change", "[data-load]", async (input) => {
+  if (input.files.length) byId(input.dataset.load).value = await input.files[0].text();
+});
+
+// Forms
+
+/** An element with data-when="type=rsa,ec" is shown and sent only while the field "type" has one of these values. */
+function showRelevantFields(form) {
+  for (const part of form.querySelectorAll("[data-when]")) {
+    const [name, values] = part.dataset.when.split("=");
+    part.hidden = !new FormData(form).getAll(name).some((value) => values.split(",").includes(value));
+    part.querySelectorAll("input, select, textarea").forEach((field) => (field.disabled = !!field.closest("[hidden]")));
+  }
+}
+
+function showProblem(form, title, detail) {
+  form.querySelector(".problem")?.remove();
+  const problem = Object.assign(document.createElement("div"), { className: "notice bad problem", role: "alert", tabIndex: -1 });
+  problem.append(
+    Object.assign(document.createElement("strong"), { textContent: title }),
+    Object.assign(document.createElement("p"), { textContent: detail }));
+  const heading = form.querySelector(":scope > h2, :scope > h3");
+  if (heading) heading.after(problem);
+  else form.prepend(problem);
+  problem.focus();
+}
+
+function showPage(html) {
+  const page = new DOMParser().parseFromString(html, "text/html");
+  document.querySelectorAll("dialog[open]").forEach((dialog) => dialog.close());
+  document.title = page.title;
+  byId("main").replaceWith(page.getElementById("main"));
+  byId("main").focus();
+}
+
+/** Sends a form without leaving the page, so that a rejected form keeps its input. */
+async function send(form, submitter) {
+  const response = await fetch(submitter?.getAttribute("formaction") ?? form.getAttribute("action"), {
+    method: "POST",
+    headers: { "X-Console-Form": "1" },
+    body: new URLSearchParams(new FormData(form, submitter)),
+    signal: AbortSignal.timeout(120_000),
+  });
+  const type = response.headers.get("Content-Type") ?? "";
+  if (type.startsWith("text/html")) return showPage(await response.text());
+  if (!type.startsWith("application/json")) return showProblem(form, "The request failed", await response.text());
+  const result = await response.json();
+  if (result.next) location.assign(result.next);
+  else showProblem(form, result.title, result.detail);
+  return result.next;
+}
+
+on("submit", "body:not(.alone) form[method=post]", async (form, event) => {
+  if (form.matches(".action, [data-native]")) return;
+  event.preventDefault();
+  if (form.ariaBusy === "true") return;
+  form.ariaBusy = "true";
+  try {
+    // Stays busy while the next page loads, so that a second click does not repeat the change.
+    if (await send(form, event.submitter)) return;
+  } catch {
+    showProblem(form, "No answer from the node", "The change may have been made. Check before you try again.");
+  }
+  form.ariaBusy = "false";
+});
+addEventListener("pageshow", (event) => event.persisted && location.reload());
+on("input", "[data-expect]", (input) =>
+  input.setCustomValidity(input.value === input.dataset.expect ? "" : `Type ${input.dataset.expect} to confirm.`));
+on("change", "form", showRelevantFields);
+document.querySelectorAll("form:has([data-when])").forEach(showRelevantFields);
+
+// Keyboard
+
+function moveFocus(items, current, step) {
+  items.at(current < 0 ? Math.min(step, 0) : (current + step) % items.length)?.focus();
+}
+
+function moveToRow(step) {
+  const rows = visible(byId("main"), "tbody tr");
+  rows.forEach((row) => (row.tabIndex = -1));
+  const targets = rows.map((row) => visible(row, "a, button")[0] ?? row);
+  moveFocus(targets, rows.findIndex((row) => row.contains(document.activeElement)), step);
+}
+
+let goPressedAt = -Infinity;
+
+function shortcut(event) {
+  const going = event.timeStamp - goPressedAt < 2000;
+  goPressedAt = event.key === "g" ? event.timeStamp : -Infinity;
+  if (going) document.querySelector(`#nav a[data-key="${CSS.escape(event.key)}"]`)?.click();
+  else if (event.key === "?") openDialog(byId("shortcuts"));
+  else if (event.key === "/") visible(byId("main"), "[role=search] :is(input, select)")[0]?.focus();
+  else if (event.key === "j" || event.key === "k") moveToRow(event.key === "j" ? 1 : -1);
+  else return;
+  event.preventDefault();
+}
+
+on("keydown", "body:not(.alone)", (_, event) => {
+  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
+  const menu = event.target.closest("[popover]");
+  if (menu && (event.key === "ArrowDown" || event.key === "ArrowUp")) {
+    const items = visible(menu, "a, button, input");
+    moveFocus(items, items.indexOf(event.target), event.key === "ArrowDown" ? 1 : -1);
+    event.preventDefault();
+  } else if (event.key === "Escape" && byId("nav").classList.contains("open")) {
+    showNavigation(false);
+    byId("menu").focus();
+  } else if (!menu && !event.target.matches("input, select, textarea") && !localStorage.getItem("no-shortcuts")) {
+    shortcut(event);
+  }
+});
+on("change", "#shortcuts-on", (box) => localStorage.setItem("no-shortcuts", box.checked ? "" : "true"));
+
+// Dashboard
 
 const live = document.getElementById("live");
 if (live) {

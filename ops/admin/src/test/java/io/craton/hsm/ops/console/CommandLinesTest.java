@@ -45,7 +45,7 @@ class CommandLinesTest {
 
     private TokenSessions sessions;
     private LiveStatus status;
-    private Pages pages;
+    private Routes routes;
     private PageWriter writer;
 
     @BeforeEach
@@ -62,7 +62,7 @@ class CommandLinesTest {
                 new MemoryTrail().operators());
         status = new LiveStatus(api, away);
         writer = new PageWriter(away, "test", Assets.load());
-        pages = new Pages(api, writer, status);
+        routes = Areas.routes(api, writer, new DashboardPages(writer, status));
     }
 
     @AfterEach
@@ -74,7 +74,7 @@ class CommandLinesTest {
     @Test
     void everyPageShowsACommandThatTheProgramTakes() {
         Set<String> lines = new HashSet<>();
-        pages.all()
+        routes.pages()
                 .forEach((path, page) -> lines.add(taken(page.render(
                         request(), new PageRequest(Map.of("slot", "1", "object", "42"), Map.of(), false)))));
         lines.add(taken(writer.notFound(request())));
@@ -84,7 +84,7 @@ class CommandLinesTest {
 
     @Test
     void urlContentIsNotInsertedIntoCommands() {
-        Pages.Renderer page = Objects.requireNonNull(pages.all().get("/sessions"));
+        Routes.Renderer page = Objects.requireNonNull(routes.pages().get("/sessions"));
         assertThat(taken(page.render(request(), new PageRequest(Map.of(), Map.of("slot", "0; rm -rf /"), false))))
                 .isEqualTo("craton-admin session list --slot 0");
     }

@@ -63,7 +63,7 @@ class ConsoleAuthenticatorTest {
         authenticator = new ConsoleAuthenticator(
                 new SessionGate(() -> present, new CertificateGate(certificates, () -> present)),
                 new Node(),
-                new Changes(new RouteCaller(List.of(), new MemoryTrail().operators())));
+                new RouteCaller(List.of(), new MemoryTrail().operators()));
         token = ((SignIn.Accepted) service.signIn(new ClientCertificate(olga), new SourceAddress(HERE))).token();
     }
 

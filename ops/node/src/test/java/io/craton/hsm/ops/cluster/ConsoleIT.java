@@ -136,6 +136,7 @@ class ConsoleIT {
     void endsASessionPermanently() {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
+            page.click(".who > button");
             page.click("text=Sign out");
             page.waitForURL(url() + "/sign-in");
             page.navigate(url() + "/nodes");

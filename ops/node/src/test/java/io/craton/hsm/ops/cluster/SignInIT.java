@@ -213,6 +213,7 @@ class SignInIT {
                         assertThat(cookie.httpOnly && cookie.secure).isTrue();
                         assertThat(cookie.sameSite.name()).isEqualTo("STRICT");
                     });
+            page.click(".who > button");
             page.click("text=Sign out");
             page.waitForURL(console("n2") + "/sign-in");
             page.navigate(console("n1") + "/nodes");

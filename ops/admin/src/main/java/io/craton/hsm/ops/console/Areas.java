@@ -1,0 +1,25 @@
+package io.craton.hsm.ops.console;
+
+import io.craton.hsm.ops.http.RouteCaller;
+
+/** The areas of the console. */
+final class Areas {
+    private Areas() {}
+
+    static Routes routes(RouteCaller api, PageWriter writer, DashboardPages dashboard) {
+        Routes routes = new Routes(api);
+        dashboard.addTo(routes);
+        new ClusterPages(api, writer).addTo(routes);
+
+        // Keys and who uses them
+        new ObjectPages(api, writer).addTo(routes);
+        new TokenPages(api, writer).addTo(routes);
+        new SessionPages(api, writer).addTo(routes);
+
+        // Oversight
+        new ApprovalPages(api, writer).addTo(routes);
+        new OperatorPages(api, writer).addTo(routes);
+        new AuditPages(api, writer).addTo(routes);
+        return routes;
+    }
+}

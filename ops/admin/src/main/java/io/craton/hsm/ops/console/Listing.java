@@ -1,0 +1,94 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One page of a list that is sorted and paged in memory. The query parameter {@code sort} names a column, with a
+ * leading minus for descending order; {@code page} starts at 1.
+ *
+ * @param query the query parameters to keep in links, without {@code page}
+ * @param total the number of rows on all pages
+ */
+public record Listing<T>(String path, Map<String, String> query, String sort, List<T> rows, int page, int total) {
+    /** As many rows as fit three screens of a phone. */
+    public static final int PAGE_SIZE = 20;
+
+    /**
+     * @param columns the sortable columns by name
+     * @param defaultSort used if the request names no known column; empty to keep the order of {@code all}
+     */
+    static <T> Listing<T> of(
+            String path, PageRequest request, Iterable<T> all, Map<String, Comparator<T>> columns, String defaultSort) {
+        String sort = request.queryParam("sort")
+                .filter(asked -> columns.containsKey(column(asked)))
+                .orElse(defaultSort);
+        List<T> rows = new ArrayList<>();
+        all.forEach(rows::add);
+        Comparator<T> order = columns.get(column(sort));
+        if (order != null) {
+            rows.sort(sort.startsWith("-") ? order.reversed() : order);
+        }
+        int asked = request.queryParam("page")
+                .filter(text -> text.matches("\\d{1,6}"))
+                .map(Integer::parseInt)
+                .orElse(1);
+        int page = Math.clamp(asked, 1, pages(rows.size()));
+        Map<String, String> query = new HashMap<>(request.query());
+        query.remove("page");
+        List<T> shown = rows.subList((page - 1) * PAGE_SIZE, Math.min(rows.size(), page * PAGE_SIZE));
+        return new Listing<>(path, Map.copyOf(query), sort, List.copyOf(shown), page, rows.size());
+    }
+
+    /** Orders by a text field, ignoring case. */
+    static Comparator<JsonNode> byText(String field) {
+        return Comparator.comparing(row -> row.path(field).asText(""), String.CASE_INSENSITIVE_ORDER);
+    }
+
+    static Comparator<JsonNode> byNumber(String field) {
+        return Comparator.comparingDouble(row -> row.path(field).asDouble());
+    }
+
+    private static String column(String sort) {
+        return sort.startsWith("-") ? sort.substring(1) : sort;
+    }
+
+    private static int pages(int total) {
+        return Math.max(1, Math.ceilDiv(total, PAGE_SIZE));
+    }
+
+    /** The value of a query parameter; empty if it is absent. */
+    public String value(String name) {
+        return query.getOrDefault(name, "");
+    }
+
+    /** The value of {@code aria-sort} for a column. */
+    public String order(String column) {
+        return sort.equals(column) ? "ascending" : sort.equals("-" + column) ? "descending" : "none";
+    }
+
+    /** The URL that sorts by a column, or reverses the order if the list is sorted by it. */
+    public String sortedBy(String column) {
+        return Query.with(path, query, "sort", sort.equals(column) ? "-" + column : column);
+    }
+
+    /** The URL of the previous page; empty on the first page. */
+    public String previous() {
+        return page > 1 ? Query.with(path, query, "page", Integer.toString(page - 1)) : "";
+    }
+
+    /** The URL of the next page; empty on the last page. */
+    public String next() {
+        return page < pages(total) ? Query.with(path, query, "page", Integer.toString(page + 1)) : "";
+    }
+
+    /** For example "21–40 of 57". */
+    public String range() {
+        int before = (page - 1) * PAGE_SIZE;
+        return (before + 1) + "–" + (before + rows.size()) + " of " + Format.count(total);
+    }
+}
