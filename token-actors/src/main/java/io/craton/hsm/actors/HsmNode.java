@@ -15,6 +15,7 @@ import io.craton.hsm.actors.token.EndedSessions;
 import io.craton.hsm.actors.token.TokenActor;
 import io.craton.hsm.actors.token.TokenEnvironment;
 import io.craton.hsm.actors.token.TokenMessage;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.CryptoModule;
@@ -147,6 +148,11 @@ public final class HsmNode implements AutoCloseable {
     /** Usage statistics of this node's sessions, by mechanism and operation. */
     public List<OperationUse> operations() {
         return edge.operations();
+    }
+
+    /** The counts of key uses on this node. */
+    public KeyUseCollector keyUses() {
+        return edge.keyUses();
     }
 
     /** The cryptographic work that is running or waiting on this node. */

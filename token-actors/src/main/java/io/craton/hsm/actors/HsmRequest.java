@@ -32,6 +32,13 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     @Override
     default void close() {}
 
+    /** A request that runs a mechanism with a key. */
+    interface WithKey {
+        SessionHandle session();
+
+        OperationSpec use();
+    }
+
     // Tokens
 
     /** Lists the token of every slot, in slot order. Refused if any token does not answer. */
@@ -196,11 +203,11 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * Wraps {@code key} with the key of {@code use}. Faults: KEY_UNEXTRACTABLE, KEY_NOT_WRAPPABLE, and the
      * WRAPPING_KEY_ faults for an unsuitable wrapping key.
      */
-    record WrapKey(SessionHandle session, OperationSpec use, ObjectHandle key) implements HsmRequest<byte[]> {}
+    record WrapKey(SessionHandle session, OperationSpec use, ObjectHandle key) implements HsmRequest<byte[]>, WithKey {}
 
     /** Faults: WRAPPED_KEY_INVALID, WRAPPED_KEY_LEN_RANGE and the UNWRAPPING_KEY_ faults. */
     record UnwrapKey(SessionHandle session, OperationSpec use, byte[] wrapped, Template template)
-            implements HsmRequest<ObjectHandle> {
+            implements HsmRequest<ObjectHandle>, WithKey {
         @Override
         public void close() {
             template.close();
@@ -211,7 +218,8 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * Derives a secret key (with CKM_HKDF_DATA, a data object) from the key of {@code use} and any keys that its
      * parameters name.
      */
-    record DeriveKey(SessionHandle session, OperationSpec use, Template template) implements HsmRequest<ObjectHandle> {
+    record DeriveKey(SessionHandle session, OperationSpec use, Template template)
+            implements HsmRequest<ObjectHandle>, WithKey {
         @Override
         public void close() {
             template.close();
@@ -219,7 +227,8 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     }
 
     /** Runs a TLS 1.2 derivation that returns several keys or extra output. A retry returns the same keys. */
-    record DeriveTlsKeys(SessionHandle session, OperationSpec use, Template template) implements HsmRequest<TlsKeys> {
+    record DeriveTlsKeys(SessionHandle session, OperationSpec use, Template template)
+            implements HsmRequest<TlsKeys>, WithKey {
         @Override
         public void close() {
             template.close();
@@ -230,7 +239,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * Creates a secret key and encapsulates it for the public key of {@code use}. A retry returns the first ciphertext.
      */
     record EncapsulateKey(SessionHandle session, OperationSpec use, Template template)
-            implements HsmRequest<EncapsulatedKey> {
+            implements HsmRequest<EncapsulatedKey>, WithKey {
         @Override
         public void close() {
             template.close();
@@ -239,7 +248,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     /** Faults: WRAPPED_KEY_LEN_RANGE and the UNWRAPPING_KEY_ faults. */
     record DecapsulateKey(SessionHandle session, OperationSpec use, byte[] ciphertext, Template template)
-            implements HsmRequest<ObjectHandle> {
+            implements HsmRequest<ObjectHandle>, WithKey {
         @Override
         public void close() {
             template.close();
@@ -248,19 +257,21 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     // Single-part operations
 
-    record Sign(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]> {}
+    record Sign(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
 
-    record Verify(SessionHandle session, OperationSpec use, Input data, byte[] signature) implements HsmRequest<Unit> {}
+    record Verify(SessionHandle session, OperationSpec use, Input data, byte[] signature)
+            implements HsmRequest<Unit>, WithKey {}
 
     /** Returns a signature that contains the data. */
-    record SignRecover(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]> {}
+    record SignRecover(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
 
     /** Returns the data that a signature contains. */
-    record VerifyRecover(SessionHandle session, OperationSpec use, Input signature) implements HsmRequest<byte[]> {}
+    record VerifyRecover(SessionHandle session, OperationSpec use, Input signature)
+            implements HsmRequest<byte[]>, WithKey {}
 
-    record Encrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]> {}
+    record Encrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
 
-    record Decrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]> {}
+    record Decrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
 
     record Digest(SessionHandle session, Mechanism mechanism, Input data) implements HsmRequest<byte[]> {}
 
@@ -274,7 +285,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * ends with the session.
      */
     record BeginOperation(SessionHandle session, long operationNumber, Operation operation, OperationSpec use)
-            implements HsmRequest<Unit> {}
+            implements HsmRequest<Unit>, WithKey {}
 
     record UpdateOperation(SessionHandle session, long operationNumber, Input data) implements HsmRequest<byte[]> {}
 

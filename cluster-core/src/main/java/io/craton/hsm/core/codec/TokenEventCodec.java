@@ -111,6 +111,8 @@ public final class TokenEventCodec {
                 proto.setObjectDestroyed(TokenObjectDestroyedProto.newBuilder()
                         .setCause(write(it.cause()))
                         .setObject(it.object().value()));
+            case TokenEvent.ObjectsAttributed it -> proto.setObjectsAttributed(UsageRecords.write(it));
+            case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
             case TokenEvent.SealedAgain it -> proto.setSealedAgain(proto(it));
             case TokenEvent.EncryptionsReserved it ->
                 proto.setEncryptionsReserved(EncryptionsReservedProto.newBuilder()
@@ -217,6 +219,8 @@ public final class TokenEventCodec {
             case OBJECT_DESTROYED -> event(proto.getObjectDestroyed());
             case APPLICATION_EVICTED -> event(proto.getApplicationEvicted());
             case SESSION_EVICTED -> event(proto.getSessionEvicted());
+            case OBJECTS_ATTRIBUTED -> UsageRecords.read(proto.getObjectsAttributed());
+            case USES_REPORTED -> UsageRecords.read(proto.getUsesReported());
             case SEALED_AGAIN -> event(proto.getSealedAgain());
             case ENCRYPTIONS_RESERVED -> event(proto.getEncryptionsReserved());
             case EVENT_NOT_SET -> throw new CorruptRecordException("token event without a type");

@@ -72,6 +72,7 @@ public final class TokenStateCodec {
         state.initialization()
                 .ifPresent(it -> proto.setInitialization(SharedRecords.write(it.request()))
                         .setInitializationContent(SharedRecords.writeContent(it.content())));
+        UsageRecords.write(state.usage(), proto);
         proto.setEncryptionsFloor(state.encryptions().floor());
         state.encryptions()
                 .used()
@@ -146,7 +147,8 @@ public final class TokenStateCodec {
                 Check.within(0, Long.MAX_VALUE, proto.getSessionCounter(), "session counter"),
                 Check.within(0, Long.MAX_VALUE, proto.getObjectCounter(), "object counter"),
                 proto.hasInitialization() ? Optional.of(initialization(proto)) : Optional.empty(),
-                encryptions(proto));
+                encryptions(proto),
+                UsageRecords.read(proto, objects.keySet()));
         requireConsistency(state);
         return state;
     }

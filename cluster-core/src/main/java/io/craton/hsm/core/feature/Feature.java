@@ -40,6 +40,9 @@ public enum Feature {
     STATUS_NOTICES(5),
     /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
     CACHED_SEARCHES(5),
+    /** Tokens record who created their objects, and how their keys are used. */
+    KEY_STATISTICS(5),
+
     /** Nodes keep closed sessions for reuse, and close them later with a command of their own. */
     PARKED_SESSIONS(5),
 

@@ -7,6 +7,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 
 /**
@@ -133,6 +135,17 @@ public sealed interface TokenCommand {
     record FindResult(Cause cause) implements Requested {}
 
     record CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects) implements Requested {}
+
+    /** Creates objects and records their creator, which requires level 5. */
+    record CreateObjectsAs(CreateObjects creation, UserAndTime by) implements Requested {
+        @Override
+        public Cause cause() {
+            return creation.cause();
+        }
+    }
+
+    /** Adds a node's counts to the key statistics, which requires level 5. Idempotent. */
+    record ReportUses(UsageReport report) implements TokenCommand {}
 
     record ChangeObject(Cause cause, SessionHandle session, StoredObject object) implements Requested {}
 

@@ -7,6 +7,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -98,6 +100,11 @@ public sealed interface TokenEvent {
     record EncryptionsReserved(Octets key, long first, long count) implements TokenEvent {}
 
     record ObjectsCreated(Cause cause, List<StoredObject> objects) implements TokenEvent {}
+
+    /** Follows {@link ObjectsCreated} in the same write, and names the creator. */
+    record ObjectsAttributed(List<ObjectHandle> objects, UserAndTime by) implements TokenEvent {}
+
+    record UsesReported(UsageReport report) implements TokenEvent {}
 
     record ObjectChanged(Cause cause, StoredObject object) implements TokenEvent {}
 

@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.TokenState.Initialization;
+import io.craton.hsm.core.usage.UsageLedger;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -67,10 +68,15 @@ final class TokenEvolution {
                         .restamped();
             case TokenEvent.ObjectDestroyed it ->
                 remember(
-                                state.withObjects(state.objects().minus(it.object()), state.objectCounter()),
+                                state.withObjects(state.objects().minus(it.object()), state.objectCounter())
+                                        .withUsage(state.usage().without(it.object())),
                                 it.cause(),
                                 Result.NOTHING)
                         .restamped();
+            case TokenEvent.ObjectsAttributed it ->
+                state.withUsage(state.usage().withCreated(it.objects(), it.by()));
+            case TokenEvent.UsesReported it ->
+                state.withUsage(state.usage().with(it.report(), state.objects()::containsKey));
             case TokenEvent.SealedAgain it -> sealedAgain(state, it);
         };
     }
@@ -87,7 +93,8 @@ final class TokenEvolution {
                 state.sessionCounter(),
                 state.objectCounter(),
                 Optional.of(new Initialization(it.cause().request(), it.cause().content())),
-                state.encryptions());
+                state.encryptions(),
+                UsageLedger.EMPTY);
     }
 
     /** No result is recorded for an application that ended while its PIN was being checked. */

@@ -79,6 +79,9 @@ public final class TokenMachine {
             case TokenCommand.ReserveEncryptions it -> EncryptionLedger.reserve(state, it);
             case TokenCommand.FindResult _ -> Decision.unchanged();
             case TokenCommand.CreateObjects it -> createObjects(state, it);
+            case TokenCommand.CreateObjectsAs it ->
+                UsageDecisions.attributed(createObjects(state, it.creation()), it.by());
+            case TokenCommand.ReportUses it -> UsageDecisions.report(state, it.report());
             case TokenCommand.ChangeObject it -> changeObject(state, it);
             case TokenCommand.DestroyObject it -> destroyObject(state, it);
         };

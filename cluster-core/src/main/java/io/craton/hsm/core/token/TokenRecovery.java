@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.usage.UsageLedger;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
@@ -47,6 +48,7 @@ final class TokenRecovery {
                 state.sessionCounter(),
                 state.objectCounter(),
                 Optional.empty(),
-                state.encryptions());
+                state.encryptions(),
+                UsageLedger.EMPTY);
     }
 }

@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.usage.UsageLedger;
 import java.util.Map;
 import java.util.Optional;
 import org.pcollections.PSortedMap;
@@ -22,6 +23,7 @@ import org.pcollections.TreePMap;
  * @param objectCounter the number of the last object; never decreases either
  * @param initialization the request that last initialised the token, for retries
  * @param encryptions kept when the token is initialised again, because keys may be imported again
+ * @param usage who created and used the objects; empty below level 5
  */
 public record TokenState(
         SlotId slot,
@@ -33,7 +35,8 @@ public record TokenState(
         long sessionCounter,
         long objectCounter,
         Optional<Initialization> initialization,
-        EncryptionLedger encryptions) {
+        EncryptionLedger encryptions,
+        UsageLedger usage) {
 
     /** @param content the digest of the request, as in {@link RecordedResult} */
     public record Initialization(RequestId request, Optional<Octets> content) {}
@@ -67,7 +70,8 @@ public record TokenState(
                 0,
                 0,
                 Optional.empty(),
-                EncryptionLedger.EMPTY);
+                EncryptionLedger.EMPTY,
+                UsageLedger.EMPTY);
     }
 
     public Optional<ApplicationState> application(ApplicationId id) {
@@ -147,7 +151,8 @@ public record TokenState(
                 sessionCounter,
                 objectCounter,
                 initialization,
-                encryptions);
+                encryptions,
+                usage);
     }
 
     TokenState with(ApplicationId id, ApplicationState application) {
@@ -165,7 +170,8 @@ public record TokenState(
                 sessionCounter,
                 objectCounter,
                 initialization,
-                encryptions);
+                encryptions,
+                usage);
         return next.somebodyIsLoggedIn() ? next : next.withLoginKey(Optional.empty());
     }
 
@@ -180,7 +186,8 @@ public record TokenState(
                 sessionCounter,
                 objectCounter,
                 initialization,
-                encryptions);
+                encryptions,
+                usage);
     }
 
     TokenState withObjects(PSortedMap<ObjectHandle, StoredObject> changed, long counter) {
@@ -194,7 +201,8 @@ public record TokenState(
                 sessionCounter,
                 counter,
                 initialization,
-                encryptions);
+                encryptions,
+                usage);
     }
 
     TokenState withSessionCounter(long counter) {
@@ -208,7 +216,8 @@ public record TokenState(
                 counter,
                 objectCounter,
                 initialization,
-                encryptions);
+                encryptions,
+                usage);
     }
 
     /** Increases the stamp, which marks part of the lease holders' caches as stale. */
@@ -223,7 +232,8 @@ public record TokenState(
                 sessionCounter,
                 objectCounter,
                 initialization,
-                encryptions);
+                encryptions,
+                usage);
     }
 
     TokenState withEncryptions(EncryptionLedger changed) {
@@ -237,6 +247,22 @@ public record TokenState(
                 sessionCounter,
                 objectCounter,
                 initialization,
+                changed,
+                usage);
+    }
+
+    TokenState withUsage(UsageLedger changed) {
+        return new TokenState(
+                slot,
+                identity,
+                objects,
+                applications,
+                loginKey,
+                stamp,
+                sessionCounter,
+                objectCounter,
+                initialization,
+                encryptions,
                 changed);
     }
 }

@@ -25,6 +25,11 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLedger;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -75,7 +80,15 @@ final class Samples {
             new TokenEvent.ObjectDestroyed(new Cause(CAUSE.request(), 39, Optional.of(FINGERPRINT)), OBJECT.handle()),
             new TokenEvent.PinTryCounted(CAUSE, Role.USER, true),
             new TokenEvent.PinUnlocked(Role.SECURITY_OFFICER, CAUSE.request()),
-            new TokenEvent.TokenBlanked(CAUSE.request()));
+            new TokenEvent.TokenBlanked(CAUSE.request()),
+            new TokenEvent.ObjectsAttributed(
+                    List.of(OBJECT.handle()), new UserAndTime(new KeyUser("alice", true), 1_000)),
+            new TokenEvent.UsesReported(new UsageReport(
+                    "node1/0011",
+                    3,
+                    List.of(new UsageReport.Entry(
+                            OBJECT.handle(),
+                            new UseCount(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))));
 
     static final TokenState TOKEN_STATE = new TokenState(
             SLOT,
@@ -118,7 +131,8 @@ final class Samples {
             7,
             6,
             Optional.of(new TokenState.Initialization(new RequestId(OTHER, 1), Optional.empty())),
-            new EncryptionLedger(TreePMap.<Octets, Long>empty().plus(FINGERPRINT, 768L), 256));
+            new EncryptionLedger(TreePMap.<Octets, Long>empty().plus(FINGERPRINT, 768L), 256),
+            UsageLedger.EMPTY);
 
     static final StoredObject SESSION_OBJECT = object(ObjectHandle.ofSession(SESSION, 2), true);
 

@@ -76,6 +76,8 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.SessionEvicted _,
                     TokenEvent.LoginSpent _,
                     TokenEvent.EncryptionsReserved _,
+                    TokenEvent.ObjectsAttributed _,
+                    TokenEvent.UsesReported _,
                     TokenEvent.PinUnlocked _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.SealedAgain _ -> Optional.empty();

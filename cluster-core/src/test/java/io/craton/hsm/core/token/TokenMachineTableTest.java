@@ -15,6 +15,10 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,6 +149,15 @@ final class TokenMachineTableTest {
         commands.put(
                 "CreateObjects(private)",
                 new TokenCommand.CreateObjects(mine, FIRST, List.of(TokenBuilder.newObject(true))));
+        UserAndTime by = new UserAndTime(new KeyUser("web", false), 1_000);
+        commands.put(
+                "CreateObjectsAs",
+                new TokenCommand.CreateObjectsAs(
+                        new TokenCommand.CreateObjects(mine, FIRST, List.of(TokenBuilder.newObject(true))), by));
+        commands.put(
+                "ReportUses",
+                new TokenCommand.ReportUses(new UsageReport(
+                        "node1/00", 1, List.of(new UsageReport.Entry(PUBLIC_OBJECT, new UseCount(1, by))))));
         commands.put("ChangeObject(public)", change(mine, PUBLIC_OBJECT, false));
         commands.put("ChangeObject(private)", change(mine, PRIVATE_OBJECT, true));
         commands.put("ChangeObject(to private)", change(mine, PUBLIC_OBJECT, true));

@@ -68,6 +68,9 @@ public interface AdminService {
      */
     Outcome<Outcome.Unit> evictApplication(SlotId slot, ApplicationId application, RequestId by, long deadlineNanos);
 
+    /** Who created and used the keys of each token. */
+    KeyStatisticsService keyStatistics();
+
     /** Closes any application's session, in the same way. */
     Outcome<Outcome.Unit> evictSession(SessionHandle session, RequestId by, long deadlineNanos);
 

@@ -271,6 +271,11 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     }
 
     @Override
+    public KeyStatisticsService keyStatistics() {
+        return new KeyStatisticsService(tokens, level);
+    }
+
+    @Override
     public Outcome<Outcome.Unit> unlockPin(SlotId slot, Role role, RequestId by, long deadlineNanos) {
         return tokens.recover(slot, deadlineNanos, new TokenCommand.UnlockPin(role, by));
     }

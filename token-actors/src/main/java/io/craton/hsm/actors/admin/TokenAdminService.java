@@ -90,7 +90,7 @@ final class TokenAdminService {
         }
     }
 
-    private <R extends TokenReply> Outcome<R> ask(
+    <R extends TokenReply> Outcome<R> ask(
             SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
         return inSlot(slot, () -> {
             TokenReply reply = tokens.ask(slot, deadlineNanos, message);

@@ -8,6 +8,8 @@ import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.shard.ShardRouter;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.token.TokenMessage;
+import io.craton.hsm.actors.usage.CountingHsm;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.CryptoModule;
@@ -15,8 +17,10 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -45,6 +49,7 @@ public final class Edge implements AutoCloseable {
     private final SessionParking parking;
     private final HsmService service;
     private final OperationMeter meter;
+    private final KeyUseCollector keyUses;
     private final ResealingService sealing;
 
     private Edge(
@@ -56,6 +61,7 @@ public final class Edge implements AutoCloseable {
             SessionParking parking,
             HsmService service,
             OperationMeter meter,
+            KeyUseCollector keyUses,
             ResealingService sealing) {
         this.residencies = residencies;
         this.leases = leases;
@@ -65,6 +71,7 @@ public final class Edge implements AutoCloseable {
         this.parking = parking;
         this.service = service;
         this.meter = meter;
+        this.keyUses = keyUses;
         this.sealing = sealing;
     }
 
@@ -122,7 +129,7 @@ public final class Edge implements AutoCloseable {
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, transit);
         DataPlane data =
                 new DataPlane(registry, access, crypto, dispatcher, meter, loans, new EncryptionBudget(client, level));
-        ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept);
+        ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept, level);
         ObjectFactory factory = new ObjectFactory(registry, sessions, access, crypto, dispatcher, placement);
         KeyTransport transport = new KeyTransport(access, data, factory, crypto, system::keyPolicy);
         HsmService service = new EdgeService(
@@ -143,6 +150,8 @@ public final class Edge implements AutoCloseable {
                 loans,
                 slots,
                 isOperational);
+        KeyUseCollector keyUses =
+                new KeyUseCollector(incarnation, client::report, timer(system), level, InstantSource.system());
         return new Edge(
                 residencies,
                 leases,
@@ -150,9 +159,22 @@ public final class Edge implements AutoCloseable {
                 sweeper,
                 sessions,
                 parking,
-                service,
+                new CountingHsm(service, keyUses),
                 meter,
+                keyUses,
                 new ResealingService(consensus, client, registry, clusterKey, slots));
+    }
+
+    private static BiConsumer<Duration, Runnable> timer(NodeSystem system) {
+        return (delay, task) -> {
+            try {
+                var _ = system.system()
+                        .scheduler()
+                        .scheduleOnce(delay, task, system.system().executionContext());
+            } catch (IllegalStateException e) {
+                // The actor system has ended, so there is no token to report to.
+            }
+        };
     }
 
     private static String randomName(CryptoModule crypto) {
@@ -175,6 +197,11 @@ public final class Edge implements AutoCloseable {
         return meter.counts();
     }
 
+    /** The counts of key uses on this node. */
+    public KeyUseCollector keyUses() {
+        return keyUses;
+    }
+
     /** Whether every token answers this node within {@code timeout}. Blocks. */
     public boolean tokensAnswer(Duration timeout) {
         return sessions.views(System.nanoTime() + timeout.toNanos()).isDone();
@@ -188,5 +215,6 @@ public final class Edge implements AutoCloseable {
         sweeper.cancel();
         replica.close();
         leases.close();
+        keyUses.close();
     }
 }

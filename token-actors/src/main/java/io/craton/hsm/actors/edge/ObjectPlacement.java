@@ -7,6 +7,8 @@ import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -17,11 +19,14 @@ import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Seals new objects and passes them to their token or session, which creates them once per request. Thread-safe. */
 final class ObjectPlacement {
@@ -30,13 +35,20 @@ final class ObjectPlacement {
     private final ObjectUids uids;
     private final Sealer transit;
     private final Sealer kept;
+    private final Supplier<ClusterLevel> level;
 
     /**
      * @param transit seals objects sent to a token actor
      * @param kept seals session objects, which are stored as they are
      */
     ObjectPlacement(
-            SessionRegistry registry, SessionService sessions, CryptoModule crypto, Sealer transit, Sealer kept) {
+            SessionRegistry registry,
+            SessionService sessions,
+            CryptoModule crypto,
+            Sealer transit,
+            Sealer kept,
+            Supplier<ClusterLevel> level) {
+        this.level = level;
         this.registry = registry;
         this.sessions = sessions;
         this.uids = new ObjectUids(crypto);
@@ -72,8 +84,7 @@ final class ObjectPlacement {
                 .map(draft -> sealed(session.slot(), draft, sealer))
                 .toList();
         Outcome<Result> result = onToken
-                ? sessions.ask(
-                        call, session.slot(), new TokenCommand.CreateObjects(sessions.cause(call), session, objects))
+                ? sessions.ask(call, session.slot(), creation(call, session, objects))
                 : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
         return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
     }
@@ -83,6 +94,14 @@ final class ObjectPlacement {
             call.names().note(handles.get(i), ObjectName.of(drafts.get(i).attributes()));
         }
         return handles;
+    }
+
+    private TokenCommand creation(Call call, SessionHandle session, List<NewObject> objects) {
+        TokenCommand.CreateObjects creation = new TokenCommand.CreateObjects(sessions.cause(call), session, objects);
+        return Feature.KEY_STATISTICS.isIn(level.get())
+                ? new TokenCommand.CreateObjectsAs(
+                        creation, new UserAndTime(KeyUser.of(call.names().caller()), System.currentTimeMillis()))
+                : creation;
     }
 
     /**

@@ -343,6 +343,8 @@ final class SessionService {
                     TokenReply.Reserved _,
                     TokenReply.ReservedForAnyKey _,
                     TokenReply.Described _,
+                    TokenReply.Statistics _,
+                    TokenReply.Busiest _,
                     TokenReply.Applications _,
                     TokenReply.Sessions _,
                     TokenReply.Objects _ -> throw unexpected(reply);

@@ -8,6 +8,8 @@ import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.usage.UsageReport;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,6 +55,11 @@ public final class TokenClient {
                 .exceptionallyCompose(failure -> failure instanceof TimeoutException
                         ? askUntilAnswered(slot, message)
                         : CompletableFuture.failedStage(failure));
+    }
+
+    /** Completes when the token has counted the report, now or earlier. */
+    CompletionStage<TokenReply> report(SlotId slot, UsageReport report) {
+        return askUntilAnswered(slot, replyTo -> new TokenMessage.Change(new TokenCommand.ReportUses(report), replyTo));
     }
 
     boolean isWithoutMajority(SlotId slot) {

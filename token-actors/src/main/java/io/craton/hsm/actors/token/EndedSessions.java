@@ -98,6 +98,8 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.ObjectChanged _,
                     TokenEvent.ObjectDestroyed _,
                     TokenEvent.EncryptionsReserved _,
+                    TokenEvent.ObjectsAttributed _,
+                    TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> List.of();
         };
     }

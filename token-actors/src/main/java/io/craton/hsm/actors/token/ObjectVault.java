@@ -8,6 +8,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -69,7 +70,14 @@ final class ObjectVault implements AutoCloseable {
         return Optional.ofNullable(dataKey);
     }
 
-    /** Reseals an object from its transit form for storage. */
+    /** Reseals new objects from their transit form for storage. */
+    TokenCommand.CreateObjects reseal(TokenCommand.CreateObjects arrived, TokenState state) {
+        return new TokenCommand.CreateObjects(
+                arrived.cause(),
+                arrived.session(),
+                arrived.objects().stream().map(object -> reseal(object, state)).toList());
+    }
+
     NewObject reseal(NewObject arrived, TokenState state) {
         if (arrived.isPrivate() && dataKey(state).isEmpty()) {
             return arrived;
@@ -172,6 +180,8 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.ApplicationEvicted _,
                         TokenEvent.SessionEvicted _,
                         TokenEvent.EncryptionsReserved _,
+                        TokenEvent.ObjectsAttributed _,
+                        TokenEvent.UsesReported _,
                         TokenEvent.SealedAgain _ -> {
                     // No object changes. Access to private objects is checked when they are read.
                 }

@@ -45,6 +45,8 @@ final class RevokedAccess {
                     TokenCommand.End _,
                     TokenCommand.ReserveEncryptions _,
                     TokenCommand.FindResult _,
+                    TokenCommand.ReportUses _,
+                    TokenCommand.CreateObjectsAs _,
                     TokenCommand.CreateObjects _ -> false;
         };
     }
@@ -85,6 +87,8 @@ final class RevokedAccess {
                     TokenEvent.ApplicationAttached _,
                     TokenEvent.ObjectsCreated _,
                     TokenEvent.EncryptionsReserved _,
+                    TokenEvent.ObjectsAttributed _,
+                    TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> {
                 // These revoke nothing, but lease holders still get the new stamp.
             }

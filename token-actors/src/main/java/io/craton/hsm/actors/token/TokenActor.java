@@ -52,13 +52,6 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     /** Older events are deleted once per this many events. */
     private static final int CLEAN_EVERY = 5_000;
 
-    /**
-     * The snapshot interval, which bounds a new leader's replay: this many events, or an eighth of the number of
-     * objects and counted keys if that is more.
-     */
-    private static final int SNAPSHOT_EVERY = 256;
-
-    private static final int OBJECTS_PER_EVENT = 8;
     private static final Duration ORPHAN_INTERVAL = Duration.ofSeconds(30);
 
     /** A change waiting to be decided, and the continuation to run after its commit. */
@@ -85,6 +78,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final ReadHandler reads;
     private final Orphans orphans;
     private final Resealer resealer;
+    private final SnapshotPace snapshots = new SnapshotPace();
     private final List<Pending> pending = new ArrayList<>();
     /**
      * Sessions ended by events being persisted, or by replayed events that the previous leader may not have cleaned up.
@@ -155,6 +149,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         return (state, event) -> {
             TokenState after = TokenMachine.evolve(state, event);
             ended.addAll(EndedSessions.of(state, event, after));
+            snapshots.applied(event);
             return after;
         };
     }
@@ -176,9 +171,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     @Override
     public boolean shouldSnapshot(TokenState state, TokenEvent event, long sequenceNumber) {
-        int size = state.objects().size() + state.encryptions().used().size();
-        return event instanceof TokenEvent.SealedAgain it && it.isEmpty()
-                || sequenceNumber % Math.max(SNAPSHOT_EVERY, size / OBJECTS_PER_EVENT) == 0;
+        return snapshots.isDue(state, event, sequenceNumber);
     }
 
     @Override
@@ -355,14 +348,12 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     private TokenCommand sealedForStorage(TokenCommand command, TokenState state) {
-        return command instanceof TokenCommand.CreateObjects it
-                ? new TokenCommand.CreateObjects(
-                        it.cause(),
-                        it.session(),
-                        it.objects().stream()
-                                .map(object -> vault.reseal(object, state))
-                                .toList())
-                : command;
+        return switch (command) {
+            case TokenCommand.CreateObjects it -> vault.reseal(it, state);
+            case TokenCommand.CreateObjectsAs it ->
+                new TokenCommand.CreateObjectsAs(vault.reseal(it.creation(), state), it.by());
+            case TokenCommand other -> other;
+        };
     }
 
     /**

@@ -76,6 +76,8 @@ final class TokenAdministration {
             case TokenMessage.DescribeToken _ -> describe(state);
             case TokenMessage.ListApplications it -> applications(state, it);
             case TokenMessage.ListSessions it -> sessions(state, it);
+            case TokenMessage.ReadStatistics it -> new UsageReader(vault).statistics(state, it);
+            case TokenMessage.ReadBusiest it -> new UsageReader(vault).busiest(state, it);
             case TokenMessage.ListObjects it -> objects(state, it);
         };
     }

@@ -177,6 +177,26 @@ public sealed interface TokenMessage extends ClusterMessage {
             implements Administrative {}
 
     /**
+     * Requests the statistics of objects, which requires level 5.
+     *
+     * @param withHistory false to leave out the daily counts and recent users
+     */
+    record ReadStatistics(List<ObjectHandle> keys, boolean withHistory, ActorRef<TokenReply> replyTo)
+            implements Administrative {
+        /** The reply must fit in one message even with the longest names. */
+        public static int maxKeys(boolean withHistory) {
+            return withHistory ? 128 : 768;
+        }
+    }
+
+    /**
+     * Requests the most used keys and the most active users, which requires level 5.
+     *
+     * @param firstDay in UTC, counted from the epoch
+     */
+    record ReadBusiest(int firstDay, int limit, ActorRef<TokenReply> replyTo) implements Administrative {}
+
+    /**
      * Reseals the token's state under the active cluster key.
      *
      * @param thenSnapshot whether the token's journal needs a snapshot to get rid of old records

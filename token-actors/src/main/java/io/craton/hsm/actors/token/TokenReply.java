@@ -5,6 +5,7 @@ import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.actors.wire.ClusterMessage;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
@@ -14,6 +15,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.usage.KeyStatistics;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,6 +63,11 @@ public sealed interface TokenReply extends ClusterMessage {
             implements TokenReply {}
 
     record Described(TokenDescription token) implements TokenReply {}
+
+    /** In the order of the request. */
+    record Statistics(List<KeyStatistics> keys) implements TokenReply {}
+
+    record Busiest(TokenUsage usage) implements TokenReply {}
 
     record Applications(List<ApplicationView> applications, boolean isLast) implements TokenReply {}
 

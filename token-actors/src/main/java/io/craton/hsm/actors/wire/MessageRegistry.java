@@ -13,6 +13,7 @@ import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.actors.agreed.AgreedMessage;
 import io.craton.hsm.actors.agreed.AgreedReply;
 import io.craton.hsm.actors.edge.EdgeMessage;
@@ -41,6 +42,14 @@ import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.usage.DailyCounts;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.KeyTotals;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -143,7 +152,26 @@ public final class MessageRegistry {
             new Entry(256, TokenReply.LeasedSearch.class),
             new Entry(257, SearchGrant.class),
             new Entry(260, TokenView.class),
-            new Entry(261, TokenView.PinStanding.class));
+            new Entry(261, TokenView.PinStanding.class),
+            new Entry(270, TokenCommand.CreateObjectsAs.class),
+            new Entry(271, TokenCommand.ReportUses.class),
+            new Entry(272, TokenMessage.ReadStatistics.class),
+            new Entry(273, TokenMessage.ReadBusiest.class),
+            new Entry(274, TokenReply.Statistics.class),
+            new Entry(275, TokenReply.Busiest.class),
+            new Entry(276, KeyUser.class),
+            new Entry(277, UserAndTime.class),
+            new Entry(278, UseCount.class),
+            new Entry(279, UsageReport.class),
+            new Entry(280, UsageReport.Entry.class),
+            new Entry(281, KeyStatistics.class),
+            new Entry(282, KeyTotals.class),
+            new Entry(283, KeyHistory.class),
+            new Entry(284, DailyCounts.class),
+            new Entry(285, DailyCounts.Day.class),
+            new Entry(286, TokenUsage.class),
+            new Entry(287, TokenUsage.Key.class),
+            new Entry(288, TokenUsage.User.class));
 
     /** 300 to 399: sessions and the edge. */
     private static final List<Entry> SESSION = List.of(

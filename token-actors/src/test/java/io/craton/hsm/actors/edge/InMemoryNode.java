@@ -19,6 +19,7 @@ import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.TestCluster;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.BuildLevel;
@@ -69,6 +70,7 @@ public final class InMemoryNode {
 
     private final HsmService service;
     private final AdminService admin;
+    private final KeyUseCollector keyUses;
     private final ApplicationId officer;
     private long sequence;
 
@@ -109,6 +111,7 @@ public final class InMemoryNode {
                 return next.ask(call, request);
             }
         };
+        keyUses = node.keyUses();
         admin = node.startAdmin(system, consensus.viewOf(NAME), new FakeFacts(NAME), Clock.systemUTC());
         consensus.lead(NAME);
         // The key policy is strict until the node has joined its own cluster.
@@ -211,6 +214,10 @@ public final class InMemoryNode {
 
     public HsmService service() {
         return service;
+    }
+
+    public KeyUseCollector keyUses() {
+        return keyUses;
     }
 
     public AdminService admin() {

@@ -12,6 +12,7 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.usage.UsageLedger;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKey.SealedKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -64,7 +65,8 @@ class ResealerTest {
                 0,
                 OBJECTS,
                 Optional.empty(),
-                blank.encryptions());
+                blank.encryptions(),
+                UsageLedger.EMPTY);
     }
 
     private static void replace(ClusterKey key) throws IOException {

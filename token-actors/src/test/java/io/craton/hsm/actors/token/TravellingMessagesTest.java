@@ -9,6 +9,7 @@ import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.wire.ClusterMessage;
@@ -33,7 +34,17 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.WrappedSecret;
+import io.craton.hsm.core.usage.DailyCounts;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.KeyTotals;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -67,6 +78,9 @@ class TravellingMessagesTest {
             .build();
 
     private final ActorTestKit kit = ActorTestKit.create();
+    private static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
+    private static final UseCount USES = new UseCount(3, BY);
+
     private final ActorRef<TokenReply> replyTo =
             kit.<TokenReply>createTestProbe().ref();
     private final ActorRef<TokenMessage> token =
@@ -176,6 +190,8 @@ class TravellingMessagesTest {
                 new TokenMessage.ReserveEncryptions(BLOB, replyTo),
                 new TokenMessage.RenewLease("n2", "n2/0011", 9, replyTo),
                 new TokenMessage.DescribeToken(replyTo),
+                new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
+                new TokenMessage.ReadBusiest(20_000, 5, replyTo),
                 new TokenMessage.ListApplications(Optional.of(APPLICATION), 10, replyTo),
                 new TokenMessage.ListSessions(Optional.empty(), SESSION, 10, replyTo),
                 new TokenMessage.ListObjects(APPLICATION, SESSION, ATTRIBUTES, "part", OBJECT, 10, replyTo),
@@ -200,6 +216,14 @@ class TravellingMessagesTest {
                 new TokenReply.SessionFacts(false, Optional.empty(), 4, 21),
                 new TokenReply.LeasedObject(OBJECT, true, BLOB, ATTRIBUTES, Optional.of(BLOB), Optional.empty(), 4, 21),
                 new TokenReply.SealedAgain(3),
+                new TokenReply.Statistics(List.of(new KeyStatistics(
+                        OBJECT,
+                        new KeyTotals(Optional.of(BY), Optional.of(USES)),
+                        new KeyHistory(new DailyCounts(List.of(new DailyCounts.Day(2, 3))), List.of(USES))))),
+                new TokenReply.Busiest(new TokenUsage(
+                        "token",
+                        List.of(new TokenUsage.Key(OBJECT, Optional.of("key"), 3, BY)),
+                        List.of(new TokenUsage.User(BY.user(), 3)))),
                 new TokenReply.Reserved(1 << 20),
                 new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
                 new TokenReply.Renewed(4, 21, -7),
@@ -227,6 +251,27 @@ class TravellingMessagesTest {
         assertTravels(new TokenReply.Found(List.copyOf(page)));
     }
 
+    @Test
+    void carriesTheLargestKeyStatistics() {
+        UserAndTime by = new UserAndTime(
+                new KeyUser(Character.toString(0x1F511).repeat(UsageLimits.MAX_NAME_CHARACTERS), true), 1);
+        UseCount uses = new UseCount(Long.MAX_VALUE, by);
+        KeyTotals totals = new KeyTotals(Optional.of(by), Optional.of(uses));
+        KeyHistory history = new KeyHistory(
+                new DailyCounts(Collections.nCopies(UsageLimits.MAX_DAYS, new DailyCounts.Day(1, 1))),
+                Collections.nCopies(UsageLimits.MAX_USERS_OF_KEY, uses));
+        assertTravels(new TokenReply.Statistics(Collections.nCopies(
+                TokenMessage.ReadStatistics.maxKeys(true), new KeyStatistics(OBJECT, totals, history))));
+        assertTravels(new TokenReply.Statistics(Collections.nCopies(
+                TokenMessage.ReadStatistics.maxKeys(false), new KeyStatistics(OBJECT, totals, KeyHistory.NONE))));
+        assertTravels(new TokenMessage.Change(
+                new TokenCommand.ReportUses(new UsageReport(
+                        "n2/0011",
+                        1,
+                        Collections.nCopies(UsageLimits.MAX_REPORT_ENTRIES, new UsageReport.Entry(OBJECT, uses)))),
+                replyTo));
+    }
+
     private static List<TokenCommand> travelling() {
         NewObject object = new NewObject(BLOB, true, BLOB, Optional.of(BLOB));
         return List.of(
@@ -243,6 +288,9 @@ class TravellingMessagesTest {
                 new TokenCommand.UnlockPin(Role.SECURITY_OFFICER, CAUSE.request()),
                 new TokenCommand.BlankToken("00ff", CAUSE.request()),
                 new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object)),
+                new TokenCommand.CreateObjectsAs(new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object)), BY),
+                new TokenCommand.ReportUses(
+                        new UsageReport("n2/0011", 1, List.of(new UsageReport.Entry(OBJECT, USES)))),
                 new TokenCommand.FindResult(new Cause(CAUSE.request(), 11, Optional.of(BLOB))),
                 new TokenCommand.DestroyObject(CAUSE, SESSION, OBJECT));
     }

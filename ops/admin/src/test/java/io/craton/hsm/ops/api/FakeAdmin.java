@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.DrainAnswer;
+import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.admin.MembersAnswer;
 import io.craton.hsm.actors.admin.NewNode;
 import io.craton.hsm.actors.admin.NodeAnswer;
@@ -38,6 +39,11 @@ final class FakeAdmin implements AdminService {
 
     FakeAdmin(InMemoryNode node) {
         this.real = node.admin();
+    }
+
+    @Override
+    public KeyStatisticsService keyStatistics() {
+        return real.keyStatistics();
     }
 
     @Override

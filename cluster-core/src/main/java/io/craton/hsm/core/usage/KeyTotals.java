@@ -1,0 +1,18 @@
+package io.craton.hsm.core.usage;
+
+import java.util.Optional;
+
+/**
+ * What is kept about every object for its whole life.
+ *
+ * @param created empty if the object is older than the statistics
+ * @param used empty if no use has been reported
+ */
+public record KeyTotals(Optional<UserAndTime> created, Optional<UseCount> used) {
+    public static final KeyTotals NONE = new KeyTotals(Optional.empty(), Optional.empty());
+
+    KeyTotals plus(UseCount count) {
+        return new KeyTotals(
+                created, Optional.of(used.map(known -> known.plus(count)).orElse(count)));
+    }
+}

@@ -1,0 +1,27 @@
+package io.craton.hsm.core.usage;
+
+import io.craton.hsm.core.audit.Caller;
+import java.util.Comparator;
+
+/** An application or an operator that has created or used a key. */
+public record KeyUser(String name, boolean isOperator) implements Comparable<KeyUser> {
+    private static final Comparator<KeyUser> ORDER =
+            Comparator.comparing(KeyUser::name).thenComparing(KeyUser::isOperator);
+
+    /** Names are interned, because a token repeats a few of them for every key. */
+    public KeyUser {
+        if (name.codePointCount(0, name.length()) > UsageLimits.MAX_NAME_CHARACTERS) {
+            name = name.substring(0, name.offsetByCodePoints(0, UsageLimits.MAX_NAME_CHARACTERS));
+        }
+        name = name.intern();
+    }
+
+    public static KeyUser of(Caller caller) {
+        return new KeyUser(caller.name(), caller.kind() == Caller.Kind.OPERATOR);
+    }
+
+    @Override
+    public int compareTo(KeyUser other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -1,0 +1,54 @@
+package io.craton.hsm.core.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.craton.hsm.core.Golden;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenMachine;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.usage.UsageLedger;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+final class UsageRecordsTest {
+    private final TokenState state = Samples.TOKEN_EVENTS.stream()
+            .filter(event -> event instanceof TokenEvent.ObjectsAttributed || event instanceof TokenEvent.UsesReported)
+            .reduce(Samples.TOKEN_STATE, TokenMachine::evolve, (_, last) -> last);
+
+    @Test
+    void writesTheBytesItHasAlwaysWritten() {
+        Golden.verify(
+                Path.of("src/test/resources/io/craton/hsm/core/codec/token-state-with-statistics-v1.hex"),
+                HexFormat.of().formatHex(TokenStateCodec.encode(state)) + "\n");
+    }
+
+    @Test
+    void readsBackWhatItWrote() {
+        assertThat(state.usage().histories()).isNotEmpty();
+        assertThat(TokenStateCodec.decode(TokenStateCodec.encode(state))).isEqualTo(state);
+        assertThat(TokenStateParts.decode(TokenStateParts.encode(state))).isEqualTo(state);
+    }
+
+    @Test
+    void refusesStatisticsOfAnObjectThatDoesNotExist() {
+        byte[] withoutObjects = TokenStateCodec.withoutObjects(state).build().toByteArray();
+
+        assertThatThrownBy(() -> TokenStateCodec.decode(withoutObjects)).isInstanceOf(CorruptRecordException.class);
+    }
+
+    @Test
+    void leavesNoStatisticsOfADestroyedObjectOrToken() {
+        TokenState destroyed =
+                TokenMachine.evolve(state, new TokenEvent.ObjectDestroyed(Samples.CAUSE, Samples.OBJECT.handle()));
+
+        assertThat(TokenStateCodec.decode(TokenStateCodec.encode(destroyed))
+                        .usage()
+                        .totals())
+                .isEmpty();
+        assertThat(TokenMachine.evolve(state, new TokenEvent.TokenBlanked(Samples.CAUSE.request()))
+                        .usage())
+                .isEqualTo(UsageLedger.EMPTY);
+    }
+}
