@@ -131,6 +131,7 @@ public final class HsmNode implements AutoCloseable {
                 system,
                 new TokenClient(consensus, shards.router()),
                 edge.service().slots(),
+                edge.newPins(),
                 level,
                 facts,
                 clock);

@@ -21,6 +21,7 @@ import io.craton.hsm.core.codec.proto.PinTryCountedProto;
 import io.craton.hsm.core.codec.proto.PinTryFailedProto;
 import io.craton.hsm.core.codec.proto.PinUnlockedProto;
 import io.craton.hsm.core.codec.proto.TokenBlankedProto;
+import io.craton.hsm.core.codec.proto.TokenConfiguredProto;
 import io.craton.hsm.core.codec.proto.TokenEventProto;
 import io.craton.hsm.core.codec.proto.TokenInitializedProto;
 import io.craton.hsm.core.codec.proto.TokenObjectChangedProto;
@@ -87,6 +88,11 @@ public final class TokenEventCodec {
                         PinUnlockedProto.newBuilder().setRole(write(it.role())).setBy(write(it.by())));
             case TokenEvent.TokenBlanked it ->
                 proto.setTokenBlanked(TokenBlankedProto.newBuilder().setBy(write(it.by())));
+            case TokenEvent.TokenConfigured it ->
+                proto.setTokenConfigured(TokenConfiguredProto.newBuilder()
+                        .setLabel(it.label())
+                        .setMinPinBytes(it.minPinBytes())
+                        .setBy(write(it.by())));
             case TokenEvent.SessionOpened it -> proto.setSessionOpened(proto(it));
             case TokenEvent.SessionClosed it -> proto.setSessionClosed(proto(it));
             case TokenEvent.AllSessionsClosed it ->
@@ -209,6 +215,7 @@ public final class TokenEventCodec {
             case PIN_SET -> event(proto.getPinSet());
             case PIN_UNLOCKED -> event(proto.getPinUnlocked());
             case TOKEN_BLANKED -> event(proto.getTokenBlanked());
+            case TOKEN_CONFIGURED -> event(proto.getTokenConfigured());
             case SESSION_OPENED -> event(proto.getSessionOpened());
             case SESSION_CLOSED -> event(proto.getSessionClosed());
             case ALL_SESSIONS_CLOSED -> event(proto.getAllSessionsClosed());
@@ -294,6 +301,14 @@ public final class TokenEventCodec {
     private static TokenEvent event(PinUnlockedProto it) {
         Check.known(it);
         return new TokenEvent.PinUnlocked(read(it.getRole()), read(it.getBy()));
+    }
+
+    private static TokenEvent event(TokenConfiguredProto it) {
+        Check.known(it);
+        return new TokenEvent.TokenConfigured(
+                Check.text(it.getLabel(), 0, TokenLimits.MAX_LABEL_BYTES, "token label"),
+                (int) Check.within(0, TokenLimits.MAX_MIN_PIN_BYTES, it.getMinPinBytes(), "minimum PIN length"),
+                read(it.getBy()));
     }
 
     private static TokenEvent event(TokenBlankedProto it) {

@@ -85,6 +85,7 @@ public final class TokenStateCodec {
         IdentityProto.Builder proto = IdentityProto.newBuilder()
                 .setLabel(identity.label())
                 .setSerial(identity.serial())
+                .setMinPinBytes(identity.minPinBytes())
                 .setSoPin(write(identity.soPin()));
         identity.userPin().ifPresent(pin -> proto.setUserPin(write(pin)));
         return proto.build();
@@ -186,7 +187,8 @@ public final class TokenStateCodec {
                 Check.text(proto.getLabel(), 0, TokenLimits.MAX_LABEL_BYTES, "token label"),
                 Check.text(proto.getSerial(), 1, RecordLimits.MAX_SERIAL_BYTES, "token serial"),
                 pin(proto.getSoPin()),
-                proto.hasUserPin() ? Optional.of(pin(proto.getUserPin())) : Optional.empty());
+                proto.hasUserPin() ? Optional.of(pin(proto.getUserPin())) : Optional.empty(),
+                (int) Check.within(0, TokenLimits.MAX_MIN_PIN_BYTES, proto.getMinPinBytes(), "minimum PIN length"));
     }
 
     private static PinRecord pin(PinProto proto) {

@@ -43,6 +43,10 @@ public enum Feature {
     /** Tokens record who created their objects, and how their keys are used. */
     KEY_STATISTICS(5),
 
+    /** Operators create and rename tokens, set their minimum PIN length, and see who has entered wrong PINs. */
+    TOKEN_MANAGEMENT(5),
+    /** The replicated state of enrolled and revoked operator certificates. */
+    OPERATOR_CERTIFICATES(5),
     /** Nodes keep closed sessions for reuse, and close them later with a command of their own. */
     PARKED_SESSIONS(5),
 

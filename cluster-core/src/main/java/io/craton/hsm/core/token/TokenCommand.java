@@ -123,6 +123,31 @@ public sealed interface TokenCommand {
     record BlankToken(String serial, RequestId by) implements TokenCommand {}
 
     /**
+     * An operator creates a token with both PINs. Refused with ACTION_PROHIBITED if the slot does not hold what the
+     * operator expects.
+     *
+     * @param replaces the serial number of the token to destroy; empty if the slot must be empty
+     * @param minPinBytes 0 if the token has no minimum of its own
+     */
+    record CreateToken(
+            Cause cause,
+            String replaces,
+            String label,
+            String serial,
+            int minPinBytes,
+            WrappedSecret soPin,
+            WrappedSecret userPin)
+            implements Requested {}
+
+    /**
+     * An operator changes the settings of the token with this serial number. Idempotent.
+     *
+     * @param label empty to keep it
+     * @param minPinBytes 0 to keep it
+     */
+    record ConfigureToken(String serial, String label, int minPinBytes, RequestId by) implements TokenCommand {}
+
+    /**
      * Reserves AES-GCM encryptions for a node. Refused with KEY_EXHAUSTED once the key has reached its limit, which is
      * permanent.
      *

@@ -73,6 +73,13 @@ public sealed interface TokenEvent {
      */
     record TokenBlanked(RequestId by) implements TokenEvent {}
 
+    /**
+     * An operator has set the label and the minimum length of new PINs.
+     *
+     * @param minPinBytes 0 if the token has no minimum of its own
+     */
+    record TokenConfigured(String label, int minPinBytes, RequestId by) implements TokenEvent {}
+
     record SessionOpened(Cause cause, SessionHandle session, boolean readWrite, String node) implements TokenEvent {}
 
     record SessionClosed(Cause cause, SessionHandle session) implements TokenEvent {}

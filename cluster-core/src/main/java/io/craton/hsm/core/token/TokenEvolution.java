@@ -42,6 +42,10 @@ final class TokenEvolution {
             case TokenEvent.PinSet it -> pinSet(state, it);
             case TokenEvent.PinUnlocked it -> changePin(state, it.role(), pin -> PinRecord.fresh(pin.wrapped()));
             case TokenEvent.TokenBlanked _ -> TokenRecovery.blanked(state);
+            case TokenEvent.TokenConfigured it ->
+                state.identity()
+                        .map(identity -> state.with(identity.with(it.label(), it.minPinBytes())))
+                        .orElse(state);
             case TokenEvent.SessionOpened it -> sessionOpened(state, it);
             case TokenEvent.SessionClosed it -> sessionClosed(state, it);
             case TokenEvent.AllSessionsClosed it ->
@@ -82,7 +86,9 @@ final class TokenEvolution {
     }
 
     private static TokenState initialized(TokenState state, TokenEvent.TokenInitialized it) {
-        Identity identity = new Identity(it.label(), it.serial(), PinRecord.fresh(it.soPin()), Optional.empty());
+        // The minimum PIN length stays, so that an SO cannot remove it.
+        Identity identity = new Identity(
+                it.label(), it.serial(), PinRecord.fresh(it.soPin()), Optional.empty(), state.minPinBytes());
         return new TokenState(
                 state.slot(),
                 Optional.of(identity),

@@ -20,6 +20,9 @@ public final class TokenLimits {
     /** Minimum length of a new PIN; the configuration may require more. Existing shorter PINs keep working. */
     public static final int MIN_PIN_BYTES = 6;
 
+    /** The highest minimum length that can be set. */
+    public static final int MAX_MIN_PIN_BYTES = 64;
+
     public static final int MAX_PIN_BYTES = 255;
 
     /** A label fills CK_TOKEN_INFO.label. */

@@ -76,6 +76,8 @@ public final class TokenMachine {
                         .orElseGet(Decision::unchanged);
             case TokenCommand.UnlockPin it -> TokenRecovery.unlockPin(state, it);
             case TokenCommand.BlankToken it -> TokenRecovery.blank(state, it);
+            case TokenCommand.CreateToken it -> TokenManagement.create(state, it);
+            case TokenCommand.ConfigureToken it -> TokenManagement.configure(state, it);
             case TokenCommand.ReserveEncryptions it -> EncryptionLedger.reserve(state, it);
             case TokenCommand.FindResult _ -> Decision.unchanged();
             case TokenCommand.CreateObjects it -> createObjects(state, it);

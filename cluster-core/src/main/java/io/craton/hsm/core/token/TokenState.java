@@ -41,12 +41,20 @@ public record TokenState(
     /** @param content the digest of the request, as in {@link RecordedResult} */
     public record Initialization(RequestId request, Optional<Octets> content) {}
 
-    /** Label, serial and PINs of an initialised token. */
-    public record Identity(String label, String serial, PinRecord soPin, Optional<PinRecord> userPin) {
+    /**
+     * Label, serial and PINs of an initialised token.
+     *
+     * @param minPinBytes the minimum length of new PINs; 0 if the token has none of its own
+     */
+    public record Identity(String label, String serial, PinRecord soPin, Optional<PinRecord> userPin, int minPinBytes) {
+        Identity with(String newLabel, int newMinPinBytes) {
+            return new Identity(newLabel, serial, soPin, userPin, newMinPinBytes);
+        }
+
         Identity withPin(Role role, PinRecord pin) {
             return switch (role) {
-                case SECURITY_OFFICER -> new Identity(label, serial, pin, userPin);
-                case USER -> new Identity(label, serial, soPin, Optional.of(pin));
+                case SECURITY_OFFICER -> new Identity(label, serial, pin, userPin, minPinBytes);
+                case USER -> new Identity(label, serial, soPin, Optional.of(pin), minPinBytes);
             };
         }
 
@@ -103,6 +111,11 @@ public record TokenState(
 
     public Optional<Role> login(ApplicationId id) {
         return application(id).flatMap(ApplicationState::login);
+    }
+
+    /** The token's own minimum length of new PINs; 0 if it has none. */
+    public int minPinBytes() {
+        return identity.map(Identity::minPinBytes).orElse(0);
     }
 
     public int sessionCount() {

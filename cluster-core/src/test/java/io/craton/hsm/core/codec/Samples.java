@@ -80,6 +80,7 @@ final class Samples {
             new TokenEvent.ObjectDestroyed(new Cause(CAUSE.request(), 39, Optional.of(FINGERPRINT)), OBJECT.handle()),
             new TokenEvent.PinTryCounted(CAUSE, Role.USER, true),
             new TokenEvent.PinUnlocked(Role.SECURITY_OFFICER, CAUSE.request()),
+            new TokenEvent.TokenConfigured("täst", 12, CAUSE.request()),
             new TokenEvent.TokenBlanked(CAUSE.request()),
             new TokenEvent.ObjectsAttributed(
                     List.of(OBJECT.handle()), new UserAndTime(new KeyUser("alice", true), 1_000)),
@@ -96,7 +97,8 @@ final class Samples {
                     "täst",
                     "0123456789abcdef",
                     PinRecord.fresh(WRAPPED),
-                    Optional.of(new PinRecord(WRAPPED, 10, TreePMap.singleton(OTHER.owner(), 4))))),
+                    Optional.of(new PinRecord(WRAPPED, 10, TreePMap.singleton(OTHER.owner(), 4))),
+                    0)),
             objects(OBJECT, object(ObjectHandle.ofToken(6), false)),
             TreePMap.<ApplicationId, ApplicationState>empty()
                     .plus(

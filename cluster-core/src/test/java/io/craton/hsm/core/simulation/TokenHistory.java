@@ -79,6 +79,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.ObjectsAttributed _,
                     TokenEvent.UsesReported _,
                     TokenEvent.PinUnlocked _,
+                    TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.SealedAgain _ -> Optional.empty();
             case TokenEvent.ObjectsCreated it -> Optional.of(it.cause());

@@ -142,6 +142,13 @@ final class TokenMachineTableTest {
                 "BlankToken",
                 new TokenCommand.BlankToken(
                         "0123456789abcdef", TokenBuilder.cause(OTHER, FRESH).request()));
+        commands.put(
+                "ConfigureToken", new TokenCommand.ConfigureToken("0123456789abcdef", "other", 12, mine.request()));
+        WrappedSecret pin = new WrappedSecret(TokenBuilder.INPUT, 1, TokenBuilder.INPUT);
+        commands.put("CreateToken(empty slot)", new TokenCommand.CreateToken(mine, "", "new", "ff", 0, pin, pin));
+        commands.put(
+                "CreateToken(replacing)",
+                new TokenCommand.CreateToken(mine, "0123456789abcdef", "new", "ff", 0, pin, pin));
         commands.put("ReserveEncryptions", new TokenCommand.ReserveEncryptions(TokenBuilder.INPUT, 1_000));
         commands.put(
                 "CreateObjects(public)",

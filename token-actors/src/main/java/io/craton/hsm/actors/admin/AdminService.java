@@ -90,6 +90,8 @@ public interface AdminService {
      */
     Outcome<Outcome.Unit> blankToken(SlotId slot, String serial, RequestId by, long deadlineNanos);
 
+    TokenManager tokenManager();
+
     /**
      * Returns a page of the token objects that {@code application} sees through {@code session}. Searches until the
      * page is full or the list ends.

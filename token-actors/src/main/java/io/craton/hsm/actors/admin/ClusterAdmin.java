@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import io.craton.hsm.actors.edge.NewPinSealer;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.token.TokenMessage;
@@ -143,10 +144,11 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             NodeSystem system,
             TokenClient tokens,
             int slots,
+            NewPinSealer newPins,
             Supplier<ClusterLevel> level,
             NodeFacts facts,
             Clock clock) {
-        return new ClusterAdmin(system, new TokenAdminService(tokens, slots, level), level, facts, clock);
+        return new ClusterAdmin(system, new TokenAdminService(tokens, slots, newPins, level), level, facts, clock);
     }
 
     @Override
@@ -283,6 +285,11 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     @Override
     public Outcome<Outcome.Unit> blankToken(SlotId slot, String serial, RequestId by, long deadlineNanos) {
         return tokens.recover(slot, deadlineNanos, new TokenCommand.BlankToken(serial, by));
+    }
+
+    @Override
+    public TokenManager tokenManager() {
+        return tokens;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import io.craton.hsm.actors.edge.NewPinSealer;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
@@ -9,9 +10,11 @@ import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -19,12 +22,14 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Sends operators' queries and changes to the tokens' leaders. Thread-safe. */
-final class TokenAdminService {
+final class TokenAdminService implements TokenManager {
     private final TokenClient tokens;
     private final int slots;
+    private final NewPinSealer newPins;
     private final Supplier<ClusterLevel> level;
 
-    TokenAdminService(TokenClient tokens, int slots, Supplier<ClusterLevel> level) {
+    TokenAdminService(TokenClient tokens, int slots, NewPinSealer newPins, Supplier<ClusterLevel> level) {
+        this.newPins = newPins;
         this.tokens = tokens;
         this.slots = slots;
         this.level = level;
@@ -32,7 +37,59 @@ final class TokenAdminService {
 
     Outcome<TokenDescription> describe(SlotId slot, long deadlineNanos) {
         return ask(slot, deadlineNanos, TokenMessage.DescribeToken::new, TokenReply.Described.class)
-                .map(TokenReply.Described::token);
+                .map(reply -> withMinimum(reply.token()));
+    }
+
+    private TokenDescription withMinimum(TokenDescription it) {
+        return new TokenDescription(
+                newPins.withMinimum(it.view()),
+                it.objects(),
+                it.privateObjects(),
+                it.applications(),
+                it.logins(),
+                it.userPinFailures(),
+                it.soPinFailures());
+    }
+
+    @Override
+    public boolean isAvailable() {
+        return Feature.TOKEN_MANAGEMENT.isIn(level.get());
+    }
+
+    @Override
+    public Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos) {
+        return ifAvailable(() -> ask(slot, deadlineNanos, TokenMessage.InspectToken::new, TokenReply.Inspected.class)
+                .map(TokenReply.Inspected::token)
+                .map(it -> new TokenDetails(withMinimum(it.description()), it.keys(), it.userPin(), it.soPin())));
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> create(SlotId slot, NewToken token, RequestId by, long deadlineNanos) {
+        Cause cause = new Cause(by, by.sequence());
+        return ifAvailable(() -> newPins.seal(slot, token.soPin())
+                .flatMap(soPin -> newPins.seal(slot, token.userPin())
+                        .flatMap(userPin -> ask(
+                                slot,
+                                deadlineNanos,
+                                replyTo -> new TokenMessage.CreateToken(
+                                        cause,
+                                        token.replaces(),
+                                        token.label(),
+                                        token.minPinBytes(),
+                                        soPin,
+                                        userPin,
+                                        replyTo),
+                                TokenReply.Answer.class)))
+                .map(_ -> Outcome.Unit.UNIT));
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> configure(SlotId slot, TokenCommand.ConfigureToken settings, long deadlineNanos) {
+        return ifAvailable(() -> change(slot, deadlineNanos, settings));
+    }
+
+    private <R> Outcome<R> ifAvailable(Supplier<Outcome<R>> next) {
+        return isAvailable() ? next.get() : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
     }
 
     Outcome<TokenReply.Applications> applications(

@@ -217,4 +217,8 @@ public final class Edge implements AutoCloseable {
         leases.close();
         keyUses.close();
     }
+
+    public NewPinSealer newPins() {
+        return sessions.newPins();
+    }
 }

@@ -50,7 +50,7 @@ final class SessionService {
     private final Sealer transit;
     private final int slots;
     private final Supplier<KeyPolicy> keyPolicy;
-    private final int minPinBytes;
+    private final NewPinSealer newPins;
     private final Supplier<ClusterLevel> level;
 
     SessionService(
@@ -67,7 +67,7 @@ final class SessionService {
         this.transit = transit;
         this.slots = slots;
         this.keyPolicy = keyPolicy;
-        this.minPinBytes = minPinBytes;
+        this.newPins = new NewPinSealer(transit, minPinBytes);
         this.level = level;
     }
 
@@ -113,7 +113,7 @@ final class SessionService {
 
     private Outcome<TokenView> view(TokenReply reply) {
         return switch (reply) {
-            case TokenReply.Viewed(TokenView view) -> Outcome.done(view.withMinPinBytes(minPinBytes));
+            case TokenReply.Viewed(TokenView view) -> Outcome.done(newPins.withMinimum(view));
             case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
             case TokenReply other -> throw unexpected(other);
         };
@@ -345,6 +345,7 @@ final class SessionService {
                     TokenReply.Described _,
                     TokenReply.Statistics _,
                     TokenReply.Busiest _,
+                    TokenReply.Inspected _,
                     TokenReply.Applications _,
                     TokenReply.Sessions _,
                     TokenReply.Objects _ -> throw unexpected(reply);
@@ -405,18 +406,11 @@ final class SessionService {
                 : Outcome.refused(Fault.SESSION_HANDLE_INVALID);
     }
 
-    /**
-     * Validates a new PIN and seals it for transit. Trailing zero bytes are rejected: key derivation ignores them, so
-     * the effective PIN could be too short.
-     */
     private <T> Outcome<T> withPin(SlotId slot, Secret pin, Function<Octets, Outcome<T>> next) {
-        if (pin.length() < minPinBytes || pin.length() > TokenLimits.MAX_PIN_BYTES) {
-            return Outcome.refused(Fault.PIN_LEN_RANGE);
-        }
-        boolean endsInZero = pin.withBytes(bytes -> bytes.length > 0 && bytes[bytes.length - 1] == 0);
-        if (endsInZero) {
-            return Outcome.refused(Fault.PIN_INVALID);
-        }
-        return next.apply(transit.seal(pin, SealContext.ofPin(slot)));
+        return newPins.seal(slot, pin).flatMap(next);
+    }
+
+    NewPinSealer newPins() {
+        return newPins;
     }
 }

@@ -83,6 +83,7 @@ public final class EndedSessions implements AutoCloseable {
             case TokenEvent.TokenInitialized _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.PinUnlocked _,
+                    TokenEvent.TokenConfigured _,
                     TokenEvent.PinTryCounted _,
                     TokenEvent.PinTryFailed _,
                     TokenEvent.PinProved _,

@@ -172,6 +172,7 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.LockedOut _,
                         TokenEvent.PinSet _,
                         TokenEvent.PinUnlocked _,
+                        TokenEvent.TokenConfigured _,
                         TokenEvent.SessionOpened _,
                         TokenEvent.SessionClosed _,
                         TokenEvent.AllSessionsClosed _,

@@ -20,17 +20,13 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.crypto.CryptoModule;
-import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
-import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.crypto.seal.Purpose;
-import io.craton.hsm.crypto.seal.Sealer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,8 +102,7 @@ final class PinService implements AutoCloseable {
 
     private final SlotId slot;
     private final CryptoModule crypto;
-    private final Sealer transit;
-    private final int iterations;
+    private final NewPins newPins;
     private final Host host;
     private final ObjectVault vault;
     private final PinVerifier verifier;
@@ -119,8 +114,7 @@ final class PinService implements AutoCloseable {
     PinService(SlotId slot, CryptoModule crypto, ClusterKey clusterKey, int iterations, ObjectVault vault, Host host) {
         this.slot = slot;
         this.crypto = crypto;
-        this.transit = clusterKey.sealer(Purpose.LEASE);
-        this.iterations = iterations;
+        this.newPins = new NewPins(slot, crypto, clusterKey.sealer(Purpose.LEASE), iterations);
         this.vault = vault;
         this.verifier = new PinVerifier(crypto.pinWrap(), clusterKey, vault);
         this.host = host;
@@ -152,20 +146,21 @@ final class PinService implements AutoCloseable {
     }
 
     void changePin(TokenState state, TokenMessage.ChangePin it) {
-        if (!begin(it.cause(), it.replyTo())) {
+        if (!begin(it.cause(), it.replyTo()) || refuseShort(state, it.cause(), it.newPin())) {
             return;
         }
         Role role = state.login(application(it.cause())).orElse(Role.USER);
-        check(new Check(role, it.cause(), new PinUse.ForChange(it.session(), role), it.oldPin(), key -> {
-            try (Secret pin = openPin(it.newPin())) {
-                return new TokenCommand.ChangePin(it.cause(), it.session(), role, wrap(key, pin));
-            }
-        }));
+        check(new Check(
+                role,
+                it.cause(),
+                new PinUse.ForChange(it.session(), role),
+                it.oldPin(),
+                key -> new TokenCommand.ChangePin(it.cause(), it.session(), role, newPins.wrap(key, it.newPin()))));
     }
 
     /** An initialised token requires its SO PIN. A blank token adopts the given PIN. */
-    void initialize(TokenMessage.InitializeToken it) {
-        if (!begin(it.cause(), it.replyTo())) {
+    void initialize(TokenState before, TokenMessage.InitializeToken it) {
+        if (!begin(it.cause(), it.replyTo()) || refuseShort(before, it.cause(), it.soPin())) {
             return;
         }
         Check check = new Check(
@@ -173,25 +168,41 @@ final class PinService implements AutoCloseable {
                 it.cause(),
                 new PinUse.ForInitialization(),
                 it.soPin(),
-                _ -> initialization(it, false));
+                _ -> newPins.initialization(it, false));
         inTurn(check.role(), it.cause(), (state, turn) -> {
             if (state.identity().isPresent()) {
                 attempt(state, check, turn);
             } else {
-                finishWith(it.cause(), turn, () -> initialization(it, true));
+                finishWith(it.cause(), turn, () -> newPins.initialization(it, true));
             }
         });
     }
 
-    private TokenCommand initialization(TokenMessage.InitializeToken it, boolean blank) {
-        try (Secret pin = openPin(it.soPin());
-                DataKey key = DataKey.generate(crypto)) {
-            return new TokenCommand.InitializeToken(it.cause(), blank, it.label(), newSerial(), wrap(key, pin));
+    void create(TokenMessage.CreateToken it) {
+        if (!begin(it.cause(), it.replyTo())) {
+            return;
         }
+        if (newPins.isShorter(it.soPin(), it.minPinBytes()) || newPins.isShorter(it.userPin(), it.minPinBytes())) {
+            answer(it.cause(), new TokenReply.Refusal(Fault.PIN_LEN_RANGE));
+            return;
+        }
+        inTurn(
+                Role.SECURITY_OFFICER,
+                it.cause(),
+                (_, turn) -> finishWith(it.cause(), turn, () -> newPins.creation(it)));
     }
 
-    void setUserPin(TokenMessage.SetUserPin it) {
-        if (!begin(it.cause(), it.replyTo())) {
+    /** Refuses a new PIN that is too short for this token, unless the request is a retry that has a result. */
+    private boolean refuseShort(TokenState state, Cause cause, Octets sealedPin) {
+        boolean refuse = state.resultOf(cause.request()).isEmpty() && newPins.isShorter(sealedPin, state.minPinBytes());
+        if (refuse) {
+            answer(cause, new TokenReply.Refusal(Fault.PIN_LEN_RANGE));
+        }
+        return refuse;
+    }
+
+    void setUserPin(TokenState before, TokenMessage.SetUserPin it) {
+        if (!begin(it.cause(), it.replyTo()) || refuseShort(before, it.cause(), it.pin())) {
             return;
         }
         inTurn(Role.USER, it.cause(), (state, turn) -> {
@@ -205,9 +216,8 @@ final class PinService implements AutoCloseable {
                 return;
             }
             finishWith(it.cause(), turn, () -> {
-                try (Secret pin = openPin(it.pin());
-                        DataKey key = vault.openLoginKey(loginKey.get())) {
-                    return new TokenCommand.SetUserPin(it.cause(), it.session(), wrap(key, pin));
+                try (DataKey key = vault.openLoginKey(loginKey.get())) {
+                    return new TokenCommand.SetUserPin(it.cause(), it.session(), newPins.wrap(key, it.pin()));
                 }
             });
         });
@@ -315,7 +325,7 @@ final class PinService implements AutoCloseable {
 
     /** The command that follows from a correct PIN, or empty if it is wrong. */
     private Optional<TokenCommand> commandOf(TokenState state, Check check) {
-        try (Secret pin = openPin(check.sealedPin())) {
+        try (Secret pin = newPins.open(check.sealedPin())) {
             return verifier.open(state, check.role(), pin).map(key -> {
                 try (key) {
                     return check.then().command(key);
@@ -380,20 +390,8 @@ final class PinService implements AutoCloseable {
         return application(cause).owner();
     }
 
-    private Secret openPin(Octets sealed) {
-        return transit.openSecret(sealed, SealContext.ofPin(slot))
-                .orElseThrow(() -> new IllegalStateException("a PIN was not sealed by this cluster"));
-    }
-
-    private WrappedSecret wrap(DataKey key, Secret pin) {
-        PinWrap.WrappedKey wrapped = crypto.pinWrap().wrap(key, pin, iterations);
-        return new WrappedSecret(wrapped.salt(), wrapped.iterations(), wrapped.blob());
-    }
-
-    private String newSerial() {
-        byte[] serial = new byte[8];
-        ModuleRandom.fill(serial);
-        return HexFormat.of().formatHex(serial);
+    PinBackOff backOff() {
+        return backOff;
     }
 
     /** Call with the state after each change. */

@@ -126,7 +126,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 group,
                 term,
                 reader,
-                new TokenAdministration(vault, reader),
+                new TokenAdministration(vault, reader, pins.backOff()),
                 revocations,
                 searches);
         this.orphans = new Orphans(sinceNanos);
@@ -211,10 +211,11 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             }
             case TokenMessage.Change it ->
                 enqueue(it.command(), answering(RevokedAccess.mayRevoke(it.command()), it.replyTo()));
-            case TokenMessage.InitializeToken it -> pins.initialize(it);
+            case TokenMessage.InitializeToken it -> pins.initialize(state, it);
+            case TokenMessage.CreateToken it -> pins.create(it);
             case TokenMessage.LogIn it -> pins.logIn(it);
             case TokenMessage.LogInForUse it -> pins.logInForUse(it);
-            case TokenMessage.SetUserPin it -> pins.setUserPin(it);
+            case TokenMessage.SetUserPin it -> pins.setUserPin(state, it);
             case TokenMessage.ChangePin it -> pins.changePin(state, it);
             case TokenMessage.ChangeAttributes it ->
                 enqueue(now -> reader.changed(now, it), answering(true, it.replyTo()));

@@ -4,15 +4,20 @@ import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenDetails;
+import io.craton.hsm.actors.admin.TokenDetails.OwnerStatus;
+import io.craton.hsm.actors.admin.TokenDetails.PinStatus;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.nio.charset.StandardCharsets;
@@ -65,15 +70,18 @@ final class TokenAdministration {
 
     private final ObjectVault vault;
     private final TokenReader reader;
+    private final PinBackOff backOff;
 
-    TokenAdministration(ObjectVault vault, TokenReader reader) {
+    TokenAdministration(ObjectVault vault, TokenReader reader, PinBackOff backOff) {
+        this.backOff = backOff;
         this.vault = vault;
         this.reader = reader;
     }
 
     TokenReply answer(TokenState state, TokenMessage.Administrative message) {
         return switch (message) {
-            case TokenMessage.DescribeToken _ -> describe(state);
+            case TokenMessage.DescribeToken _ -> new TokenReply.Described(describe(state));
+            case TokenMessage.InspectToken _ -> new TokenReply.Inspected(inspect(state));
             case TokenMessage.ListApplications it -> applications(state, it);
             case TokenMessage.ListSessions it -> sessions(state, it);
             case TokenMessage.ReadStatistics it -> new UsageReader(vault).statistics(state, it);
@@ -82,9 +90,32 @@ final class TokenAdministration {
         };
     }
 
-    private TokenReply describe(TokenState state) {
+    private TokenDetails inspect(TokenState state) {
+        int keys = (int) state.objects().values().stream()
+                .filter(object -> object.material().isPresent())
+                .count();
+        return new TokenDetails(describe(state), keys, status(state, Role.USER), status(state, Role.SECURITY_OFFICER));
+    }
+
+    private PinStatus status(TokenState state, Role role) {
+        long now = System.nanoTime();
+        return state.identity()
+                .flatMap(identity -> identity.pin(role))
+                .map(pin -> new PinStatus(
+                        pin.triesLeft(),
+                        pin.triesByOwner().keySet().stream()
+                                .map(owner -> new OwnerStatus(
+                                        owner,
+                                        pin.triesOf(owner),
+                                        pin.triesLeftTo(owner),
+                                        backOff.of(role, owner, pin, true, now).toMillis()))
+                                .toList()))
+                .orElseGet(() -> new PinStatus(TokenLimits.MAX_PIN_TRIES, List.of()));
+    }
+
+    private TokenDescription describe(TokenState state) {
         Optional<Identity> identity = state.identity();
-        return new TokenReply.Described(new TokenDescription(
+        return new TokenDescription(
                 reader.viewOf(state),
                 state.objects().size(),
                 (int) state.objects().values().stream()
@@ -95,7 +126,7 @@ final class TokenAdministration {
                         .filter(app -> app.login().isPresent())
                         .count(),
                 identity.flatMap(Identity::userPin).map(PinRecord::tries).orElse(0),
-                identity.map(Identity::soPin).map(PinRecord::tries).orElse(0)));
+                identity.map(Identity::soPin).map(PinRecord::tries).orElse(0));
     }
 
     private static TokenReply applications(TokenState state, TokenMessage.ListApplications it) {

@@ -32,6 +32,17 @@ public sealed interface TokenMessage extends ClusterMessage {
 
     record InitializeToken(Cause cause, Octets soPin, String label, ActorRef<TokenReply> replyTo) implements Asked {}
 
+    /** See {@link TokenCommand.CreateToken}. */
+    record CreateToken(
+            Cause cause,
+            String replaces,
+            String label,
+            int minPinBytes,
+            Octets soPin,
+            Octets userPin,
+            ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
     record LogIn(Cause cause, SessionHandle session, Role role, Octets pin, ActorRef<TokenReply> replyTo)
             implements Asked {}
 
@@ -151,6 +162,8 @@ public sealed interface TokenMessage extends ClusterMessage {
     sealed interface Administrative extends Question {}
 
     record DescribeToken(ActorRef<TokenReply> replyTo) implements Administrative {}
+
+    record InspectToken(ActorRef<TokenReply> replyTo) implements Administrative {}
 
     /** Requests at most {@code limit} applications, starting after {@code after}. */
     record ListApplications(Optional<ApplicationId> after, int limit, ActorRef<TokenReply> replyTo)

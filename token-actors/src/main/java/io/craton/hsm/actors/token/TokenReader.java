@@ -80,7 +80,7 @@ final class TokenReader {
                 state.sessionCount(),
                 state.readWriteSessionCount(),
                 TokenLimits.MAX_SESSIONS,
-                TokenLimits.MIN_PIN_BYTES,
+                Math.max(TokenLimits.MIN_PIN_BYTES, state.minPinBytes()),
                 TokenLimits.MAX_PIN_BYTES,
                 state.stamp());
     }

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.actors.wire.ClusterMessage;
 import io.craton.hsm.core.Octets;
@@ -68,6 +69,8 @@ public sealed interface TokenReply extends ClusterMessage {
     record Statistics(List<KeyStatistics> keys) implements TokenReply {}
 
     record Busiest(TokenUsage usage) implements TokenReply {}
+
+    record Inspected(TokenDetails token) implements TokenReply {}
 
     record Applications(List<ApplicationView> applications, boolean isLast) implements TokenReply {}
 

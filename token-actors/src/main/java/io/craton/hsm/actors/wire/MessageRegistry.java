@@ -13,6 +13,7 @@ import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.actors.agreed.AgreedMessage;
 import io.craton.hsm.actors.agreed.AgreedReply;
@@ -26,6 +27,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -206,19 +208,27 @@ public final class MessageRegistry {
             new Entry(431, TokenMessage.ListApplications.class),
             new Entry(432, TokenMessage.ListSessions.class),
             new Entry(433, TokenMessage.ListObjects.class),
+            new Entry(434, TokenMessage.InspectToken.class),
+            new Entry(435, TokenMessage.CreateToken.class),
             new Entry(440, TokenCommand.EvictApplication.class),
             new Entry(441, TokenCommand.EvictSession.class),
             new Entry(442, TokenCommand.UnlockPin.class),
             new Entry(443, TokenCommand.BlankToken.class),
             new Entry(444, TokenCommand.CloseParkedSession.class),
+            new Entry(445, TokenCommand.ConfigureToken.class),
             new Entry(450, TokenReply.Described.class),
             new Entry(451, TokenReply.Applications.class),
             new Entry(452, TokenReply.Sessions.class),
             new Entry(453, TokenReply.Objects.class),
+            new Entry(454, TokenReply.Inspected.class),
             new Entry(460, TokenDescription.class),
             new Entry(461, ApplicationView.class),
             new Entry(462, SessionEntry.class),
             new Entry(463, ObjectSummary.class),
+            new Entry(464, TokenDetails.class),
+            new Entry(465, TokenDetails.PinStatus.class),
+            new Entry(466, TokenDetails.OwnerStatus.class),
+            new Entry(467, OwnerId.class),
             new Entry(470, NodeDescription.Member.class),
             new Entry(471, NodeDescription.MemberStatus.class),
             new Entry(472, NewNode.class),

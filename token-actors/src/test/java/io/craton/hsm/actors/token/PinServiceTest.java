@@ -283,7 +283,7 @@ class PinServiceTest {
 
     private TestInbox<TokenReply> initialize(String pin) {
         TestInbox<TokenReply> reply = TestInbox.create();
-        service.initialize(new TokenMessage.InitializeToken(next(), sealed(pin), "label", reply.getRef()));
+        service.initialize(host.state, new TokenMessage.InitializeToken(next(), sealed(pin), "label", reply.getRef()));
         return reply;
     }
 

@@ -9,6 +9,7 @@ import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.actors.shard.ToSlot;
@@ -142,6 +143,7 @@ class TravellingMessagesTest {
                 new TokenCommand.InitializeToken(CAUSE, true, "label", "serial", wrapped),
                 new TokenCommand.CountPinTry(CAUSE, new TokenCommand.PinUse.ForInitialization(), true),
                 new TokenCommand.FailPinTry(CAUSE),
+                new TokenCommand.CreateToken(CAUSE, "", "label", "serial", 0, wrapped, wrapped),
                 new TokenCommand.LogIn(CAUSE, SESSION, Role.USER, BLOB),
                 new TokenCommand.LogInForUse(CAUSE, SESSION, OBJECT, 7, 1_000),
                 new TokenCommand.SetUserPin(CAUSE, SESSION, wrapped),
@@ -192,6 +194,8 @@ class TravellingMessagesTest {
                 new TokenMessage.DescribeToken(replyTo),
                 new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
                 new TokenMessage.ReadBusiest(20_000, 5, replyTo),
+                new TokenMessage.InspectToken(replyTo),
+                new TokenMessage.CreateToken(CAUSE, "00ff", "label", 12, BLOB, BLOB, replyTo),
                 new TokenMessage.ListApplications(Optional.of(APPLICATION), 10, replyTo),
                 new TokenMessage.ListSessions(Optional.empty(), SESSION, 10, replyTo),
                 new TokenMessage.ListObjects(APPLICATION, SESSION, ATTRIBUTES, "part", OBJECT, 10, replyTo),
@@ -228,6 +232,12 @@ class TravellingMessagesTest {
                 new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
                 new TokenReply.Renewed(4, 21, -7),
                 new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0)),
+                new TokenReply.Inspected(new TokenDetails(
+                        new TokenDescription(view, 9, 4, 2, 1, 3, 0),
+                        4,
+                        new TokenDetails.PinStatus(
+                                7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),
+                        new TokenDetails.PinStatus(10, List.of()))),
                 new TokenReply.Applications(
                         List.of(new ApplicationView(APPLICATION, Optional.of(Role.USER), List.of("n2"), 3, 2)), true),
                 new TokenReply.Sessions(List.of(new SessionEntry(SESSION, APPLICATION, true)), false),
@@ -287,6 +297,7 @@ class TravellingMessagesTest {
                 new TokenCommand.CloseParkedSession(SESSION, CAUSE.request()),
                 new TokenCommand.UnlockPin(Role.SECURITY_OFFICER, CAUSE.request()),
                 new TokenCommand.BlankToken("00ff", CAUSE.request()),
+                new TokenCommand.ConfigureToken("00ff", "label", 12, CAUSE.request()),
                 new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object)),
                 new TokenCommand.CreateObjectsAs(new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object)), BY),
                 new TokenCommand.ReportUses(

@@ -15,6 +15,7 @@ import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.Page;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -151,6 +152,11 @@ final class FakeAdmin implements AdminService {
     @Override
     public Outcome<Unit> blankToken(SlotId slot, String serial, RequestId by, long deadlineNanos) {
         return real.blankToken(slot, serial, by, deadlineNanos);
+    }
+
+    @Override
+    public TokenManager tokenManager() {
+        return real.tokenManager();
     }
 
     @Override

@@ -45,8 +45,6 @@ final class NodeConfigurationReader {
     static final int MAX_DEADLINE_SECONDS = 3_600;
 
     /** A higher minimum would rule out PINs that people can choose and type. */
-    static final int MAX_MIN_PIN_BYTES = 64;
-
     private static final String COMPATIBLE = "compatible";
 
     private static final Path ABSENT = Path.of("");
@@ -222,7 +220,10 @@ final class NodeConfigurationReader {
         Pkcs11 pkcs11 = new Pkcs11(
                 policy.equals(COMPATIBLE) ? KeyPolicy.COMPATIBLE : KeyPolicy.STRICT,
                 section.integer(
-                        "min-pin-length", TokenLimits.MIN_PIN_BYTES, MAX_MIN_PIN_BYTES, TokenLimits.MIN_PIN_BYTES));
+                        "min-pin-length",
+                        TokenLimits.MIN_PIN_BYTES,
+                        TokenLimits.MAX_MIN_PIN_BYTES,
+                        TokenLimits.MIN_PIN_BYTES));
         section.refuseUnknownKeys();
         return pkcs11;
     }

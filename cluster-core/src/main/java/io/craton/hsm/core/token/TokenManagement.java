@@ -1,0 +1,59 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.token.TokenState.Identity;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The decisions with which operators create tokens and change their settings. */
+final class TokenManagement {
+    private TokenManagement() {}
+
+    /** The events are written together, so a crash never leaves a token without its user PIN. */
+    static Decision<TokenEvent> create(TokenState state, TokenCommand.CreateToken it) {
+        if (!state.identity().map(Identity::serial).orElse("").equals(it.replaces())) {
+            return Decision.refused(Fault.ACTION_PROHIBITED);
+        }
+        if (state.sessionCount() > 0) {
+            return Decision.refused(Fault.SESSION_EXISTS);
+        }
+        if (!isValid(it.label(), it.minPinBytes())) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        RequestId by = it.cause().request();
+        return new Decision.Accepted<>(
+                List.of(
+                        new TokenEvent.TokenInitialized(it.cause(), it.label(), it.serial(), it.soPin()),
+                        new TokenEvent.TokenConfigured(it.label(), it.minPinBytes(), by),
+                        new TokenEvent.PinSet(it.cause(), Role.USER, it.userPin()),
+                        // Setting the PIN has recorded a result for the operator's application, which never returns.
+                        new TokenEvent.ApplicationEvicted(by.application(), by)),
+                Result.NOTHING);
+    }
+
+    static Decision<TokenEvent> configure(TokenState state, TokenCommand.ConfigureToken it) {
+        if (state.identity().isEmpty()) {
+            return Decision.refused(Fault.TOKEN_NOT_INITIALIZED);
+        }
+        Identity identity = state.identity().get();
+        if (!identity.serial().equals(it.serial())) {
+            return Decision.refused(Fault.ACTION_PROHIBITED);
+        }
+        String label = it.label().isEmpty() ? identity.label() : it.label();
+        int minPinBytes = it.minPinBytes() == 0 ? identity.minPinBytes() : it.minPinBytes();
+        if (!isValid(label, minPinBytes)) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        return identity.with(label, minPinBytes).equals(identity)
+                ? Decision.unchanged()
+                : Decision.accepted(new TokenEvent.TokenConfigured(label, minPinBytes, it.by()), Result.NOTHING);
+    }
+
+    private static boolean isValid(String label, int minPinBytes) {
+        return label.getBytes(StandardCharsets.UTF_8).length <= TokenLimits.MAX_LABEL_BYTES
+                && (minPinBytes == 0
+                        || (minPinBytes >= TokenLimits.MIN_PIN_BYTES && minPinBytes <= TokenLimits.MAX_MIN_PIN_BYTES));
+    }
+}

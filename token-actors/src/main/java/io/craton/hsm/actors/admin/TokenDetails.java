@@ -1,0 +1,24 @@
+package io.craton.hsm.actors.admin;
+
+import io.craton.hsm.core.id.OwnerId;
+import java.util.List;
+
+/**
+ * A {@link TokenDescription} with the facts that older nodes do not report.
+ *
+ * @param keys the secret and private keys among the token's objects
+ */
+public record TokenDetails(TokenDescription description, int keys, PinStatus userPin, PinStatus soPin) {
+    /**
+     * @param triesLeft the failed attempts after which the PIN is locked for everyone
+     * @param owners those with failed attempts since their last success
+     */
+    public record PinStatus(int triesLeft, List<OwnerStatus> owners) {
+        public PinStatus {
+            owners = List.copyOf(owners);
+        }
+    }
+
+    /** @param delayMillis the time until the owner's next attempt is checked */
+    public record OwnerStatus(OwnerId owner, int failures, int triesLeft, long delayMillis) {}
+}
