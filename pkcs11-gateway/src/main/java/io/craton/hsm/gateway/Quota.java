@@ -31,8 +31,8 @@ final class Quota {
     /** For the log. */
     String name() {
         return switch (owner) {
-            case Peer.LocalUser(int uid) -> "user " + Integer.toUnsignedString(uid);
-            case Peer.Named(String name, String _) -> "the application " + name;
+            case Peer.LocalUser(int uid, long _) -> "user " + Integer.toUnsignedString(uid);
+            case Peer.Named(String name, String _, long _) -> "the application " + name;
             case Peer.Operator(String name) -> "the operator " + name;
         };
     }

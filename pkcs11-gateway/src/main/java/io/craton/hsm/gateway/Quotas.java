@@ -49,7 +49,7 @@ final class Quotas {
         return switch (peer) {
             case Peer.LocalUser user -> user;
             case Peer.Operator operator -> operator;
-            case Peer.Named(String name, String _) -> new Peer.Named(name, "");
+            case Peer.Named(String name, String _, long generation) -> new Peer.Named(name, "", generation);
         };
     }
 }

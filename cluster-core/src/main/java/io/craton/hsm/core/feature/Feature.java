@@ -38,6 +38,8 @@ public enum Feature {
     TOKEN_RECOVERY(4),
     /** Nodes tell each other when their status has changed, so that an idle cluster needs to poll less often. */
     STATUS_NOTICES(5),
+    /** Applications are replicated state. Older nodes would admit them from their configuration files. */
+    APPLICATION_REGISTRY(5),
     /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
     CACHED_SEARCHES(5),
     /** Tokens record who created their objects, and how their keys are used. */

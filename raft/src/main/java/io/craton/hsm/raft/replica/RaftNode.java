@@ -162,6 +162,16 @@ public final class RaftNode implements AutoCloseable {
         return replica(group).machine().lastChange();
     }
 
+    /**
+     * Calls {@code listener} whenever {@link #lastChange} has advanced. It runs on the thread that applies entries, and
+     * must neither block nor throw.
+     *
+     * @return removes the listener
+     */
+    public Runnable addChangeListener(GroupId group, Runnable listener) {
+        return replica(group).machine().addChangeListener(listener);
+    }
+
     /** The status of this node's replica of {@code group}. */
     public GroupStatus status(GroupId group) {
         return replica(group).status();

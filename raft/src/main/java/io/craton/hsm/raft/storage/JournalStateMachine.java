@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -85,6 +86,7 @@ public final class JournalStateMachine extends BaseStateMachine {
     private volatile @Nullable JournalStore store;
     private volatile @Nullable Path logDirectory;
     private volatile AppliedMark mark = AppliedMark.NONE;
+    private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private volatile long lastChange = AppliedMark.NONE.index();
 
     public JournalStateMachine(GroupId group, String clusterName, Path databaseDirectory, Disk disk, Host host) {
@@ -181,6 +183,12 @@ public final class JournalStateMachine extends BaseStateMachine {
         return lastChange;
     }
 
+    /** Calls {@code listener} whenever {@link #lastChange} has advanced, until the returned action is run. */
+    public Runnable addChangeListener(Runnable listener) {
+        changeListeners.add(listener);
+        return () -> changeListeners.remove(listener);
+    }
+
     @Override
     public StateMachineStorage getStateMachineStorage() {
         return checkpoints;
@@ -251,6 +259,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         mark = next;
         if (!mutations.isEmpty()) {
             lastChange = next.index();
+            changeListeners.forEach(Runnable::run);
         }
         return outcomes;
     }
@@ -334,6 +343,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         getLifeCycle().transition(LifeCycle.State.STARTING);
         getLifeCycle().transition(LifeCycle.State.RUNNING);
         waiters.wake(installed.info().getIndex());
+        changeListeners.forEach(Runnable::run);
     }
 
     private void load(CheckpointStorage.Checkpoint checkpoint) throws IOException {

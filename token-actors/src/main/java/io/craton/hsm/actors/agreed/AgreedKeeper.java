@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S> {
     private static final int SNAPSHOT_EVERY = 256;
+    private static final long NO_VERSION = -1;
 
     private final AgreedKind<S, E> kind;
     private final Consensus consensus;
@@ -94,12 +95,13 @@ final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S>
 
     private Effect<E, S> handle(S state, AgreedMessage message) {
         return switch (message) {
-            case AgreedMessage.Read(ActorRef<AgreedReply> replyTo) -> confirm(replyTo);
+            case AgreedMessage.Read(ActorRef<AgreedReply> replyTo) -> confirm(NO_VERSION, replyTo);
+            case AgreedMessage.ReadIfChanged(long known, ActorRef<AgreedReply> replyTo) -> confirm(known, replyTo);
             case AgreedMessage.Append it ->
-                it.version() == version() && !it.events().isEmpty() ? append(it) : confirm(it.replyTo());
-            case AgreedMessage.Confirmed(boolean leads, ActorRef<AgreedReply> replyTo) -> {
+                it.version() == version() && !it.events().isEmpty() ? append(it) : confirm(NO_VERSION, it.replyTo());
+            case AgreedMessage.Confirmed(boolean leads, long known, ActorRef<AgreedReply> replyTo) -> {
                 if (leads) {
-                    replyTo.tell(current(state));
+                    replyTo.tell(known == version() ? new AgreedReply.Unchanged() : current(state));
                 }
                 yield Effect().none();
             }
@@ -120,10 +122,10 @@ final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S>
         return persisting != null && persisting.thenSnapshot();
     }
 
-    private Effect<E, S> confirm(ActorRef<AgreedReply> replyTo) {
+    private Effect<E, S> confirm(long known, ActorRef<AgreedReply> replyTo) {
         context.pipeToSelf(
                 consensus.confirmLeadership(AgreedStates.GROUP, term),
-                (_, failure) -> new AgreedMessage.Confirmed(failure == null, replyTo));
+                (_, failure) -> new AgreedMessage.Confirmed(failure == null, known, replyTo));
         return Effect().none();
     }
 

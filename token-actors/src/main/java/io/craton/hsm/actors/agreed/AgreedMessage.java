@@ -10,6 +10,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 public sealed interface AgreedMessage extends ClusterMessage {
     record Read(ActorRef<AgreedReply> replyTo) implements AgreedMessage, Askable {}
 
+    /** Reads the state unless the sender has its current version. Needs {@code APPLICATION_REGISTRY}. */
+    record ReadIfChanged(long version, ActorRef<AgreedReply> replyTo) implements AgreedMessage, Askable {}
+
     /**
      * Appends these events if {@code version} is the state's current version.
      *
@@ -18,6 +21,6 @@ public sealed interface AgreedMessage extends ClusterMessage {
     record Append(long version, List<Octets> events, boolean thenSnapshot, ActorRef<AgreedReply> replyTo)
             implements AgreedMessage, Askable {}
 
-    /** Internal: the result of the leadership check for a read. */
-    record Confirmed(boolean leads, ActorRef<AgreedReply> replyTo) implements AgreedMessage {}
+    /** Internal: the result of the leadership check for a read. The sender has the version {@code known}. */
+    record Confirmed(boolean leads, long known, ActorRef<AgreedReply> replyTo) implements AgreedMessage {}
 }

@@ -11,6 +11,9 @@ public sealed interface AgreedReply extends ClusterMessage {
     /** The current state. Also the reply to an append with an outdated version. */
     record Current(long version, Octets state) implements AgreedReply {}
 
+    /** The version in {@link AgreedMessage.ReadIfChanged} is current. */
+    record Unchanged() implements AgreedReply {}
+
     /** The events are committed; the state has this version now. */
     record Appended(long version) implements AgreedReply {}
 

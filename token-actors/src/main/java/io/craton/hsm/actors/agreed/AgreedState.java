@@ -64,6 +64,24 @@ public final class AgreedState<S, E> {
     }
 
     /**
+     * Like {@link #read}, but the state is only transferred if it has changed. Otherwise the instance that this node
+     * already knows is returned. Leaders below {@code Feature.APPLICATION_REGISTRY} do not answer.
+     */
+    public S refresh(Duration timeout) throws UnavailableException {
+        Versioned<S> base = latestKnown;
+        if (base == null) {
+            return read(timeout);
+        }
+        AgreedReply reply = ask(
+                replyTo -> new AgreedMessage.ReadIfChanged(base.version(), replyTo),
+                System.nanoTime() + timeout.toNanos(),
+                () -> {});
+        return reply instanceof AgreedReply.Unchanged
+                ? base.state()
+                : received(reply).state();
+    }
+
+    /**
      * The state for callers that poll it: read again only when this node's replica has applied a change since the last call, so that polling costs
      * no log entry. It may lack a change that has not reached this node yet; a later call has it.
      */
@@ -132,11 +150,15 @@ public final class AgreedState<S, E> {
     }
 
     private Versioned<S> fetch(long deadlineNanos) throws UnavailableException {
-        return switch (ask(AgreedMessage.Read::new, deadlineNanos, () -> {})) {
+        return received(ask(AgreedMessage.Read::new, deadlineNanos, () -> {}));
+    }
+
+    private Versioned<S> received(AgreedReply reply) throws UnavailableException {
+        return switch (reply) {
             case AgreedReply.Current current -> known(decoded(current));
             case AgreedReply.TooLarge _ -> throw tooLarge();
-            case AgreedReply.Appended _, AgreedReply.Rejected _ ->
-                throw new IllegalStateException("nothing was appended");
+            case AgreedReply.Appended _, AgreedReply.Rejected _, AgreedReply.Unchanged _ ->
+                throw new IllegalStateException("unexpected reply to a read");
         };
     }
 
@@ -161,6 +183,7 @@ public final class AgreedState<S, E> {
             }
             case AgreedReply.TooLarge _ -> throw tooLarge();
             case AgreedReply.Rejected _ -> throw rejected();
+            case AgreedReply.Unchanged _ -> throw new IllegalStateException("unexpected reply to a change");
         };
     }
 

@@ -12,7 +12,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -26,8 +25,6 @@ import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -283,7 +280,7 @@ final class EdgeService implements HsmService {
     public ApplicationTicket admit(Peer peer) {
         byte[] id = new byte[ApplicationId.BYTES];
         crypto.random(id);
-        OwnerId.of(identity(peer)).value().copyTo(id, 0);
+        peer.owner().value().copyTo(id, 0);
         ApplicationId application = new ApplicationId(Octets.wrap(id));
         registry.residencies().began(application);
         return new ApplicationTicket(
@@ -293,7 +290,8 @@ final class EdgeService implements HsmService {
     @Override
     public boolean isGenuine(ApplicationTicket ticket, Peer peer) {
         return wasIssuedTo(peer, ticket)
-                || (peer instanceof Peer.LocalUser && wasIssuedTo(Peer.LocalUser.ROOT, ticket));
+                || (peer instanceof Peer.LocalUser(int _, long generation)
+                        && wasIssuedTo(new Peer.LocalUser(0, generation), ticket));
     }
 
     private boolean wasIssuedTo(Peer peer, ApplicationTicket ticket) {
@@ -303,18 +301,8 @@ final class EdgeService implements HsmService {
                 ticket.proof().toByteArray());
     }
 
-    /** A prefixed name is longer than a user ID, so the two encodings cannot collide. */
-    private static byte[] identity(Peer peer) {
-        return switch (peer) {
-            case Peer.LocalUser(int uid) ->
-                ByteBuffer.allocate(Integer.BYTES).putInt(uid).array();
-            case Peer.Named(String name, String _) -> ("name:" + name).getBytes(StandardCharsets.UTF_8);
-            case Peer.Operator(String name) -> ("operator:" + name).getBytes(StandardCharsets.UTF_8);
-        };
-    }
-
     private static byte[] identity(ApplicationId application, Peer peer) {
-        byte[] who = identity(peer);
+        byte[] who = peer.identity();
         byte[] identity = new byte[ApplicationId.BYTES + who.length];
         application.value().copyTo(identity, 0);
         System.arraycopy(who, 0, identity, ApplicationId.BYTES, who.length);

@@ -17,6 +17,7 @@ import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.actors.agreed.AgreedMessage;
 import io.craton.hsm.actors.agreed.AgreedReply;
+import io.craton.hsm.actors.agreed.RevisionActor;
 import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.actors.shard.ToSlot;
@@ -241,10 +242,14 @@ public final class MessageRegistry {
     private static final List<Entry> AGREED = List.of(
             new Entry(500, AgreedMessage.Read.class),
             new Entry(501, AgreedMessage.Append.class),
+            new Entry(502, AgreedMessage.ReadIfChanged.class),
+            new Entry(503, RevisionActor.Await.class),
             new Entry(510, AgreedReply.Current.class),
             new Entry(511, AgreedReply.Appended.class),
             new Entry(512, AgreedReply.TooLarge.class),
-            new Entry(513, AgreedReply.Rejected.class));
+            new Entry(513, AgreedReply.Rejected.class),
+            new Entry(514, AgreedReply.Unchanged.class),
+            new Entry(515, RevisionActor.Reached.class));
 
     private static final MessageRegistry STANDARD =
             new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED)

@@ -79,6 +79,15 @@ class AgreedStateTest {
         assertThat(tally.follow(PATIENCE).sum()).isEqualTo(before + 1);
     }
 
+    @Test
+    void isRefreshedWithoutATransferUntilItChanges() throws Exception {
+        AgreedState<Tally, Added> tally = cluster.tally("n1");
+        Tally before = tally.read(PATIENCE);
+        assertThat(tally.refresh(PATIENCE)).isSameAs(before);
+        addOne("n2");
+        assertThat(tally.refresh(PATIENCE).sum()).isEqualTo(before.sum() + 1);
+    }
+
     private boolean isKnownWithoutALeader(AgreedState<Tally, Added> tally) {
         cluster.consensus().cut("n1");
         try {

@@ -427,13 +427,14 @@ class SessionTest {
 
     @Test
     void knowsAProcessThatWasRootAndGaveThatUp() {
-        ApplicationTicket ticket = cluster.service("n1").admit(Peer.LocalUser.ROOT);
+        ApplicationTicket ticket = cluster.service("n1").admit(new Peer.LocalUser(0));
         assertThat(cluster.service("n2").isGenuine(ticket, new Peer.LocalUser(33)))
                 .isTrue();
         assertThat(cluster.service("n2").isGenuine(ticket, new Peer.Named("web", "user 33")))
                 .isFalse();
         ApplicationTicket other = cluster.service("n1").admit(new Peer.LocalUser(33));
-        assertThat(cluster.service("n2").isGenuine(other, Peer.LocalUser.ROOT)).isFalse();
+        assertThat(cluster.service("n2").isGenuine(other, new Peer.LocalUser(0)))
+                .isFalse();
     }
 
     @Test

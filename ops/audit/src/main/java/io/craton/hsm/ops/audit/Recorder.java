@@ -102,8 +102,8 @@ public final class Recorder {
 
     private static Act initialize(Peer peer) {
         return switch (peer) {
-            case Peer.LocalUser(int uid) -> Act.of("Initialize", Act.detail("user", uid));
-            case Peer.Named(String name, String origin) ->
+            case Peer.LocalUser(int uid, long _) -> Act.of("Initialize", Act.detail("user", uid));
+            case Peer.Named(String name, String origin, long _) ->
                 Act.of("Initialize", Act.detail("name", name), Act.detail("from", origin));
             case Peer.Operator(String name) -> Act.of("Initialize", Act.detail("name", name));
         };

@@ -1,0 +1,140 @@
+package io.craton.hsm.core.application;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.application.RegisteredApplication.Author;
+import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.codec.SmallRecord;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The persisted form of the {@link ApplicationRegistry} and its events, as {@link SmallRecord}s. Lists start with a
+ * two-byte count. Credentials and grants are stored as their text. Equal values encode to equal bytes. Invalid input
+ * throws {@link CorruptRecordException}. Stateless.
+ */
+public final class ApplicationCodec {
+    private static final int VERSION = 1;
+    private static final String WHAT = "applications";
+    private static final int MAX_COUNT = 0xFFFF;
+
+    private static final int IMPORTED = 1;
+    private static final int STORED = 2;
+    private static final int DELETED = 3;
+    private static final int RENEWED = 4;
+
+    private interface ElementWriter<T> {
+        void write(DataOutputStream out, T element) throws IOException;
+    }
+
+    private ApplicationCodec() {}
+
+    public static byte[] encode(ApplicationRegistry registry) {
+        return SmallRecord.write(VERSION, out -> {
+            out.writeLong(registry.revision());
+            writeList(out, registry.applications(), ApplicationCodec::write);
+            out.writeUTF(registry.fileDigest().toHex());
+        });
+    }
+
+    public static ApplicationRegistry decode(byte[] bytes) {
+        return read(
+                bytes,
+                in -> new ApplicationRegistry(
+                        in.readLong(), readList(in, ApplicationCodec::application), Octets.ofHex(in.readUTF())));
+    }
+
+    public static byte[] encodeEvent(ApplicationEvent event) {
+        return SmallRecord.write(VERSION, out -> {
+            switch (event) {
+                case ApplicationEvent.Imported(List<RegisteredApplication> applications, Octets digest) -> {
+                    out.writeByte(IMPORTED);
+                    writeList(out, applications, ApplicationCodec::write);
+                    out.writeUTF(digest.toHex());
+                }
+                case ApplicationEvent.Stored(RegisteredApplication application) -> {
+                    out.writeByte(STORED);
+                    write(out, application);
+                }
+                case ApplicationEvent.Deleted(String name) -> {
+                    out.writeByte(DELETED);
+                    out.writeUTF(name);
+                }
+                case ApplicationEvent.Renewed _ -> out.writeByte(RENEWED);
+            }
+        });
+    }
+
+    public static ApplicationEvent decodeEvent(byte[] bytes) {
+        return read(bytes, in -> switch (in.readUnsignedByte()) {
+            case IMPORTED ->
+                new ApplicationEvent.Imported(readList(in, ApplicationCodec::application), Octets.ofHex(in.readUTF()));
+            case STORED -> new ApplicationEvent.Stored(application(in));
+            case DELETED -> new ApplicationEvent.Deleted(in.readUTF());
+            case RENEWED -> new ApplicationEvent.Renewed();
+            default -> throw new CorruptRecordException(WHAT + ": unknown event type");
+        });
+    }
+
+    private static void write(DataOutputStream out, RegisteredApplication application) throws IOException {
+        out.writeUTF(application.name());
+        out.writeLong(application.generation());
+        out.writeUTF(application.description());
+        writeList(out, application.credentials(), (to, credential) -> to.writeUTF(credential.text()));
+        writeList(out, application.blocked(), (to, credential) -> to.writeUTF(credential.text()));
+        writeList(out, application.policy().grants(), (to, grant) -> to.writeUTF(grant.text()));
+        out.writeInt(application.policy().rates().signaturesPerSecond());
+        out.writeInt(application.policy().rates().operationsPerSecond());
+        out.writeInt(application.limits().connections());
+        out.writeInt(application.limits().sessions());
+        out.writeInt(application.limits().requestMegabytes());
+        out.writeBoolean(application.revoked());
+        out.writeUTF(application.changed().name());
+        out.writeLong(application.changed().atMillis());
+    }
+
+    private static RegisteredApplication application(DataInputStream in) throws IOException {
+        return new RegisteredApplication(
+                in.readUTF(),
+                in.readLong(),
+                in.readUTF(),
+                readList(in, from -> Credential.decode(from.readUTF())),
+                readList(in, from -> Credential.decode(from.readUTF())),
+                new AccessPolicy(
+                        readList(in, from -> Grant.parse(from.readUTF())), new Rates(in.readInt(), in.readInt())),
+                new ResourceLimits(in.readInt(), in.readInt(), in.readInt()),
+                in.readBoolean(),
+                new Author(in.readUTF(), in.readLong()));
+    }
+
+    private static <T> void writeList(DataOutputStream out, List<T> list, ElementWriter<T> writer) throws IOException {
+        if (list.size() > MAX_COUNT) {
+            throw new IllegalArgumentException("a list has more than " + MAX_COUNT + " elements");
+        }
+        out.writeShort(list.size());
+        for (T element : list) {
+            writer.write(out, element);
+        }
+    }
+
+    private static <T> List<T> readList(DataInputStream in, SmallRecord.Reading<T> element) throws IOException {
+        List<T> list = new ArrayList<>();
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            list.add(element.from(in));
+        }
+        return list;
+    }
+
+    private static <T> T read(byte[] bytes, SmallRecord.Reading<T> fields) {
+        try {
+            return SmallRecord.read(WHAT, VERSION, bytes, fields);
+        } catch (IllegalArgumentException e) {
+            throw new CorruptRecordException(WHAT + ": invalid value", e);
+        }
+    }
+}

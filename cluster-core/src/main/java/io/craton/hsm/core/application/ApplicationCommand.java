@@ -1,0 +1,45 @@
+package io.craton.hsm.core.application;
+
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.id.SlotId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An operator's change of the {@link ApplicationRegistry}. */
+public sealed interface ApplicationCommand {
+    /** The settings to change. Null leaves a value as it is, and 0 removes a limit. */
+    record Settings(
+            @Nullable String description,
+            List<Credential> addedCredentials,
+            List<Credential> removedCredentials,
+            @Nullable Integer connections,
+            @Nullable Integer sessions,
+            @Nullable Integer requestMegabytes,
+            @Nullable Integer signaturesPerSecond,
+            @Nullable Integer operationsPerSecond) {
+        /** Changes only credentials. */
+        public static Settings of(List<Credential> added, List<Credential> removed) {
+            return new Settings(null, added, removed, null, null, null, null, null);
+        }
+    }
+
+    /** Creates an application without grants. It replaces a revoked one of the same name. */
+    record Create(String name, Settings settings) implements ApplicationCommand {}
+
+    record Change(String name, Settings settings) implements ApplicationCommand {}
+
+    /** Adds the operations to the grant for the same slots and keys, or adds the grant. */
+    record AddGrant(String name, Grant grant) implements ApplicationCommand {}
+
+    /** Removes the operations from the grant for the same slots and keys. */
+    record RemoveGrant(String name, Grant grant) implements ApplicationCommand {}
+
+    /** Removes all grants and blocks all credentials. */
+    record Revoke(String name) implements ApplicationCommand {}
+
+    /** Forgets a revoked application, so that its credentials are no longer blocked. */
+    record Delete(String name) implements ApplicationCommand {}
+
+    /** Removes a slot from every grant that names it. Grants for all slots stay. */
+    record WithdrawSlot(SlotId slot) implements ApplicationCommand {}
+}

@@ -1,0 +1,301 @@
+package io.craton.hsm.core.application;
+
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.application.ApplicationCommand.Settings;
+import io.craton.hsm.core.application.RegisteredApplication.Author;
+import io.craton.hsm.core.id.SlotId;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Decides the changes of an {@link ApplicationRegistry}, without clocks and I/O. */
+public final class ApplicationMachine {
+    /** Including revoked ones. Every node holds all of them, and receives all of them after each change. */
+    public static final int MAX_APPLICATIONS = 2_048;
+
+    /** Of one application, including the blocked ones. */
+    public static final int MAX_CREDENTIALS = 256;
+
+    public static final int MAX_DESCRIPTION_CHARS = 200;
+
+    /** Leaves room below the size limit of an agreed state, because a revocation is never refused. */
+    public static final int MAX_REGISTRY_BYTES = 600 * 1024;
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    public sealed interface Decision {
+        /** @param events empty if the registry is already as requested */
+        record Accepted(List<ApplicationEvent> events) implements Decision {}
+
+        /** @param message for the operator */
+        record Refused(Reason reason, String message) implements Decision {}
+    }
+
+    public enum Reason {
+        INVALID,
+        NOT_FOUND,
+        CONFLICT,
+        FULL
+    }
+
+    private final ApplicationRegistry registry;
+    private final Author author;
+
+    private ApplicationMachine(ApplicationRegistry registry, Author author) {
+        this.registry = registry;
+        this.author = author;
+    }
+
+    public static Decision decide(ApplicationRegistry registry, ApplicationCommand command, Author author) {
+        try {
+            return new ApplicationMachine(registry, author).decide(command);
+        } catch (IllegalArgumentException e) {
+            // The value types check their own ranges.
+            return new Decision.Refused(Reason.INVALID, "Invalid request: " + e.getMessage() + ".");
+        }
+    }
+
+    private Decision decide(ApplicationCommand command) {
+        return switch (command) {
+            case ApplicationCommand.Create(String name, Settings settings) -> bounded(create(name, settings));
+            case ApplicationCommand.Change(String name, Settings settings) ->
+                bounded(active(name, it -> change(it, settings)));
+            case ApplicationCommand.AddGrant(String name, Grant grant) ->
+                bounded(active(name, it -> addGrant(it, grant)));
+            case ApplicationCommand.RemoveGrant(String name, Grant grant) -> active(name, it -> removeGrant(it, grant));
+            case ApplicationCommand.Revoke(String name) -> existing(name, this::revoke);
+            case ApplicationCommand.Delete(String name) -> existing(name, ApplicationMachine::delete);
+            case ApplicationCommand.WithdrawSlot(SlotId slot) -> withdraw(slot);
+        };
+    }
+
+    private Decision create(String name, Settings settings) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "a name has 1 to 64 letters, digits, dots, hyphens and underscores, and starts with a letter or digit");
+        }
+        Optional<RegisteredApplication> former = registry.find(name);
+        if (former.isPresent() && !former.get().revoked()) {
+            return new Decision.Refused(Reason.CONFLICT, "The application " + name + " already exists.");
+        }
+        RegisteredApplication blank = new RegisteredApplication(
+                name,
+                registry.revision() + 1,
+                "",
+                List.of(),
+                former.map(RegisteredApplication::blocked).orElse(List.of()),
+                AccessPolicy.NONE,
+                ResourceLimits.DEFAULT,
+                false,
+                author);
+        return change(blank, settings);
+    }
+
+    private Decision change(RegisteredApplication application, Settings settings) {
+        List<Credential> added = settings.addedCredentials();
+        List<Credential> removed = settings.removedCredentials();
+        Optional<Decision> refusal = checkCredentials(application, added, removed);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        List<Credential> credentials = union(without(application.credentials(), removed), added);
+        List<Credential> blocked = without(union(application.blocked(), removed), added);
+        if (credentials.isEmpty()) {
+            throw new IllegalArgumentException("an application needs at least one credential");
+        }
+        if (credentials.size() > 1 && credentials.stream().anyMatch(Credential::isWildcard)) {
+            throw new IllegalArgumentException("a wildcard must be the only credential of its application");
+        }
+        if (!added.isEmpty() && credentials.size() + blocked.size() > MAX_CREDENTIALS) {
+            return new Decision.Refused(
+                    Reason.FULL,
+                    "An application can have at most " + MAX_CREDENTIALS + " current and former credentials.");
+        }
+        List<ApplicationEvent> events = new ArrayList<>();
+        events.add(new ApplicationEvent.Stored(with(application.withCredentials(credentials, blocked), settings)));
+        for (RegisteredApplication other : registry.applications()) {
+            List<Credential> stillBlocked = without(other.blocked(), added);
+            if (!other.name().equals(application.name()) && !stillBlocked.equals(other.blocked())) {
+                events.add(new ApplicationEvent.Stored(other.withCredentials(other.credentials(), stillBlocked)));
+            }
+        }
+        return new Decision.Accepted(events);
+    }
+
+    private Optional<Decision> checkCredentials(
+            RegisteredApplication application, List<Credential> added, List<Credential> removed) {
+        List<Credential> unknown = without(removed, application.credentials());
+        if (!unknown.isEmpty()) {
+            return Optional.of(new Decision.Refused(
+                    Reason.NOT_FOUND,
+                    "The application " + application.name() + " has no credential "
+                            + unknown.getFirst().text() + "."));
+        }
+        return registry.applications().stream()
+                .filter(other -> !other.name().equals(application.name()))
+                .flatMap(other -> added.stream()
+                        .filter(other.credentials()::contains)
+                        .<Decision>map(taken -> new Decision.Refused(
+                                Reason.CONFLICT,
+                                "The credential " + taken.text() + " belongs to the application " + other.name()
+                                        + ".")))
+                .findFirst();
+    }
+
+    private RegisteredApplication with(RegisteredApplication application, Settings settings) {
+        String description = Objects.requireNonNullElse(settings.description(), application.description());
+        if (description.length() > MAX_DESCRIPTION_CHARS || description.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException(
+                    "a description has at most " + MAX_DESCRIPTION_CHARS + " characters and no control characters");
+        }
+        ResourceLimits limits = application.limits();
+        Rates rates = application.policy().rates();
+        return application.withSettings(
+                description,
+                new AccessPolicy(
+                        application.policy().grants(),
+                        new Rates(
+                                Objects.requireNonNullElse(settings.signaturesPerSecond(), rates.signaturesPerSecond()),
+                                Objects.requireNonNullElse(
+                                        settings.operationsPerSecond(), rates.operationsPerSecond()))),
+                new ResourceLimits(
+                        Objects.requireNonNullElse(settings.connections(), limits.connections()),
+                        Objects.requireNonNullElse(settings.sessions(), limits.sessions()),
+                        Objects.requireNonNullElse(settings.requestMegabytes(), limits.requestMegabytes())),
+                author);
+    }
+
+    private Decision addGrant(RegisteredApplication application, Grant grant) {
+        List<Grant> grants = new ArrayList<>(application.policy().grants());
+        Set<Right> rights = EnumSet.copyOf(grant.rights());
+        grants.stream().filter(it -> isForSameKeys(it, grant)).forEach(it -> rights.addAll(it.rights()));
+        Grant merged = new Grant(grant.slots(), grant.keys(), rights);
+        grants.replaceAll(it -> isForSameKeys(it, grant) ? merged : it);
+        grants.add(merged);
+        return new Decision.Accepted(store(application, grants));
+    }
+
+    private Decision removeGrant(RegisteredApplication application, Grant grant) {
+        List<Grant> grants = new ArrayList<>();
+        for (Grant held : application.policy().grants()) {
+            Set<Right> rights = EnumSet.copyOf(held.rights());
+            if (isForSameKeys(held, grant)) {
+                rights.removeAll(grant.rights());
+            }
+            if (!rights.isEmpty()) {
+                grants.add(new Grant(held.slots(), held.keys(), rights));
+            }
+        }
+        List<ApplicationEvent> events = store(application, grants);
+        return events.isEmpty()
+                ? new Decision.Refused(
+                        Reason.NOT_FOUND,
+                        "The application " + application.name()
+                                + " has no such grant. Name the same slots and keys as in the grant.")
+                : new Decision.Accepted(events);
+    }
+
+    private static boolean isForSameKeys(Grant one, Grant other) {
+        return one.slots() == other.slots() && one.keys().equals(other.keys());
+    }
+
+    private Decision withdraw(SlotId slot) {
+        List<ApplicationEvent> events = new ArrayList<>();
+        for (RegisteredApplication application : registry.applications()) {
+            List<Grant> grants = new ArrayList<>();
+            for (Grant grant : application.policy().grants()) {
+                long slots = grant.slots() == Grant.ALL_SLOTS || !grant.covers(slot)
+                        ? grant.slots()
+                        : grant.slots() & ~(1L << slot.value());
+                if (slots != 0) {
+                    grants.add(new Grant(slots, grant.keys(), grant.rights()));
+                }
+            }
+            events.addAll(store(application, grants));
+        }
+        return new Decision.Accepted(events);
+    }
+
+    /** No event if the application already has these grants. */
+    private List<ApplicationEvent> store(RegisteredApplication application, List<Grant> grants) {
+        AccessPolicy policy = new AccessPolicy(grants, application.policy().rates());
+        return policy.equals(application.policy())
+                ? List.of()
+                : List.of(new ApplicationEvent.Stored(
+                        application.withSettings(application.description(), policy, application.limits(), author)));
+    }
+
+    private Decision revoke(RegisteredApplication application) {
+        if (application.revoked()) {
+            return new Decision.Accepted(List.of());
+        }
+        return new Decision.Accepted(List.of(new ApplicationEvent.Stored(new RegisteredApplication(
+                application.name(),
+                application.generation(),
+                application.description(),
+                List.of(),
+                union(application.blocked(), application.credentials()),
+                AccessPolicy.NONE,
+                ResourceLimits.DEFAULT,
+                true,
+                author))));
+    }
+
+    private static Decision delete(RegisteredApplication application) {
+        return application.revoked()
+                ? new Decision.Accepted(List.of(new ApplicationEvent.Deleted(application.name())))
+                : new Decision.Refused(Reason.CONFLICT, "Revoke the application " + application.name() + " first.");
+    }
+
+    private Decision existing(String name, Function<RegisteredApplication, Decision> next) {
+        return registry.find(name)
+                .map(next)
+                .orElseGet(() -> new Decision.Refused(Reason.NOT_FOUND, "There is no such application."));
+    }
+
+    private Decision active(String name, Function<RegisteredApplication, Decision> next) {
+        return existing(
+                name,
+                application -> application.revoked()
+                        ? new Decision.Refused(
+                                Reason.CONFLICT, "The application " + name + " is revoked. Create it again first.")
+                        : next.apply(application));
+    }
+
+    /** Refuses a change that lets the registry grow beyond its limits. */
+    private Decision bounded(Decision decision) {
+        if (decision instanceof Decision.Accepted(List<ApplicationEvent> events)) {
+            ApplicationRegistry next = registry.afterAll(events);
+            if (!fits(next) && ApplicationCodec.encode(next).length > ApplicationCodec.encode(registry).length) {
+                return new Decision.Refused(
+                        Reason.FULL,
+                        "The limit of " + MAX_APPLICATIONS + " applications or " + MAX_REGISTRY_BYTES / 1024
+                                + " KiB is reached. Delete revoked applications, or remove grants.");
+            }
+        }
+        return decision;
+    }
+
+    /** Whether a registry is within the limits. */
+    public static boolean fits(ApplicationRegistry registry) {
+        return registry.applications().size() <= MAX_APPLICATIONS
+                && ApplicationCodec.encode(registry).length <= MAX_REGISTRY_BYTES;
+    }
+
+    private static List<Credential> union(List<Credential> some, List<Credential> more) {
+        return Stream.concat(some.stream(), more.stream()).distinct().toList();
+    }
+
+    private static List<Credential> without(List<Credential> some, List<Credential> removed) {
+        return some.stream().filter(it -> !removed.contains(it)).toList();
+    }
+}

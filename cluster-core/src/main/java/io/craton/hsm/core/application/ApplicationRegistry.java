@@ -1,0 +1,59 @@
+package io.craton.hsm.core.application;
+
+import io.craton.hsm.core.Octets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The applications of the cluster. Names are unique, and a credential belongs to at most one application. Immutable.
+ *
+ * @param revision increases with every change; 0 until the configuration file has been imported
+ * @param applications in the order in which they were imported or created
+ * @param fileDigest identifies the entries that were imported
+ */
+public record ApplicationRegistry(long revision, List<RegisteredApplication> applications, Octets fileDigest) {
+    public static final ApplicationRegistry BLANK = new ApplicationRegistry(0, List.of(), Octets.wrap(new byte[0]));
+
+    public ApplicationRegistry {
+        applications = List.copyOf(applications);
+    }
+
+    public boolean isImported() {
+        return revision > 0;
+    }
+
+    public Optional<RegisteredApplication> find(String name) {
+        return applications.stream().filter(it -> it.name().equals(name)).findFirst();
+    }
+
+    public ApplicationRegistry after(ApplicationEvent event) {
+        return switch (event) {
+            case ApplicationEvent.Imported(List<RegisteredApplication> imported, Octets digest) ->
+                new ApplicationRegistry(revision + 1, imported, digest);
+            case ApplicationEvent.Stored(RegisteredApplication application) -> next(with(application));
+            case ApplicationEvent.Deleted(String name) ->
+                next(applications.stream().filter(it -> !it.name().equals(name)).toList());
+            case ApplicationEvent.Renewed _ -> this;
+        };
+    }
+
+    public ApplicationRegistry afterAll(List<ApplicationEvent> events) {
+        ApplicationRegistry registry = this;
+        for (ApplicationEvent event : events) {
+            registry = registry.after(event);
+        }
+        return registry;
+    }
+
+    private List<RegisteredApplication> with(RegisteredApplication application) {
+        List<RegisteredApplication> all = new ArrayList<>(applications);
+        find(application.name())
+                .ifPresentOrElse(former -> all.set(all.indexOf(former), application), () -> all.add(application));
+        return all;
+    }
+
+    private ApplicationRegistry next(List<RegisteredApplication> changed) {
+        return new ApplicationRegistry(revision + 1, changed, fileDigest);
+    }
+}

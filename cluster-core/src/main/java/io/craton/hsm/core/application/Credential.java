@@ -1,0 +1,92 @@
+package io.craton.hsm.core.application;
+
+import javax.security.auth.x500.X500Principal;
+
+/** How a process proves that it belongs to an application. Its {@linkplain #text text} is persisted. */
+public sealed interface Credential {
+    int MAX_CHARS = 512;
+
+    /** A client certificate with this common name. */
+    record CommonName(String name) implements Credential {}
+
+    /** @param subject the whole subject of a client certificate, as {@link X500Principal#getName()} formats it */
+    record Subject(String subject) implements Credential {}
+
+    /** @param user the name or numeric ID of a user on a node's machine */
+    record UnixUser(String user) implements Credential {}
+
+    /** The members of a group on a node's machine. */
+    record UnixGroup(String group) implements Credential {}
+
+    /** Every valid client certificate that belongs to no other application. */
+    record AnyCertificate() implements Credential {}
+
+    /** Root, the node's user and the members of its group, unless they belong to another application. */
+    record AnyLocalUser() implements Credential {}
+
+    /** @throws IllegalArgumentException with a message for the operator */
+    static Credential parse(String text) {
+        Credential credential = decode(text);
+        if (text.chars().anyMatch(Character::isISOControl) || credential.text().length() > MAX_CHARS) {
+            throw new IllegalArgumentException(
+                    "a credential has at most " + MAX_CHARS + " characters and no control characters");
+        }
+        if (text.substring(text.indexOf(':') + 1).isBlank() || text.endsWith(":*")) {
+            throw new IllegalArgumentException(
+                    "a credential needs a name; for a wildcard, use any-certificate or any-local-user");
+        }
+        return credential instanceof Subject(String subject) ? new Subject(normalised(subject)) : credential;
+    }
+
+    /** Reads a {@link #text} without checking its value. */
+    static Credential decode(String text) {
+        String value = text.substring(text.indexOf(':') + 1);
+        return switch (text.contains(":") ? text.substring(0, text.indexOf(':') + 1) : text) {
+            case "cn:" -> new CommonName(value);
+            case "subject:" -> new Subject(value);
+            case "user:" -> new UnixUser(value);
+            case "group:" -> new UnixGroup(value);
+            case "any-certificate" -> new AnyCertificate();
+            case "any-local-user" -> new AnyLocalUser();
+            default ->
+                throw new IllegalArgumentException("a credential is cn:NAME, subject:SUBJECT, user:NAME, group:NAME,"
+                        + " any-certificate or any-local-user");
+        };
+    }
+
+    private static String normalised(String subject) {
+        try {
+            return new X500Principal(subject).getName();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("a subject must be written like CN=web,O=Example (RFC 2253)", e);
+        }
+    }
+
+    /** The form that {@link #parse} reads, such as {@code cn:web}. */
+    default String text() {
+        return switch (this) {
+            case CommonName(String name) -> "cn:" + name;
+            case Subject(String subject) -> "subject:" + subject;
+            case UnixUser(String user) -> "user:" + user;
+            case UnixGroup(String group) -> "group:" + group;
+            case AnyCertificate _ -> "any-certificate";
+            case AnyLocalUser _ -> "any-local-user";
+        };
+    }
+
+    /** For example {@code Unix user www-data}. */
+    default String describe() {
+        return switch (this) {
+            case CommonName(String name) -> "certificate with common name " + name;
+            case Subject(String subject) -> "certificate with subject " + subject;
+            case UnixUser(String user) -> "Unix user " + user;
+            case UnixGroup(String group) -> "Unix group " + group;
+            case AnyCertificate _ -> "any other valid client certificate";
+            case AnyLocalUser _ -> "any other process of root, the node's user or the node's group";
+        };
+    }
+
+    default boolean isWildcard() {
+        return this instanceof AnyCertificate || this instanceof AnyLocalUser;
+    }
+}
