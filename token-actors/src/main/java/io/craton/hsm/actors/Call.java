@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param rules set if a key rule rejected the call
  * @param receipts whether a change may be answered with a receipt, and that receipt
  * @param names the names of the caller and of the objects that the call used
+ * @param access the policy of the calling application, and the reason if it refused the call
  */
 public record Call(
         ApplicationId application,
@@ -28,7 +29,8 @@ public record Call(
         RetryMark retry,
         RuleMark rules,
         ReceiptMark receipts,
-        CallNames names) {
+        CallNames names,
+        AccessMark access) {
     public Call {
         if (sequence < 1 || oldestUnanswered < 0 || oldestUnanswered > sequence || moves < 0) {
             throw new IllegalArgumentException(
@@ -55,7 +57,8 @@ public record Call(
                 retry,
                 new RuleMark(),
                 new ReceiptMark(),
-                new CallNames());
+                new CallNames(),
+                new AccessMark());
     }
 
     /** A call whose number the caller never reuses. */

@@ -1,11 +1,12 @@
 package io.craton.hsm.actors;
 
+import io.craton.hsm.actors.access.ApplicationTraffic;
+import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.actors.admin.ClusterAdmin;
 import io.craton.hsm.actors.admin.NodeFacts;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.Edge;
-import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.actors.edge.ResealingService;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.shard.RouterLimits;
@@ -23,15 +24,10 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorRefResolver;
 
 /** Wires up one node's actors: the guardians of the token groups, the edge, and the {@link HsmService}. Thread-safe. */
 public final class HsmNode implements AutoCloseable {
@@ -39,6 +35,7 @@ public final class HsmNode implements AutoCloseable {
     private final CryptoDispatcher dispatcher;
     private final EndedSessions endedSessions;
     private final Edge edge;
+    private final GuardedHsm service;
     private final Supplier<ClusterLevel> level;
 
     private HsmNode(
@@ -46,12 +43,14 @@ public final class HsmNode implements AutoCloseable {
             CryptoDispatcher dispatcher,
             EndedSessions endedSessions,
             Edge edge,
+            GuardedHsm service,
             Supplier<ClusterLevel> level) {
         this.shards = shards;
         this.level = level;
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
         this.edge = edge;
+        this.service = service;
     }
 
     /**
@@ -83,7 +82,7 @@ public final class HsmNode implements AutoCloseable {
                 dispatcher,
                 endedSessions,
                 system.settings()::names,
-                edges(system),
+                system.actorsNamed(Edge.ACTOR_NAME),
                 system::keyPolicy,
                 pinIterations,
                 level,
@@ -106,23 +105,13 @@ public final class HsmNode implements AutoCloseable {
                 minority,
                 level,
                 isOperational);
-        return new HsmNode(shards, dispatcher, endedSessions, edge, level);
+        return new HsmNode(
+                shards, dispatcher, endedSessions, edge, new GuardedHsm(edge.service(), system, level), level);
     }
 
     /** The token group a slot belongs to. */
     public static int groupOf(SlotId slot, Consensus consensus) {
         return slot.value() % consensus.tokenGroups() + 1;
-    }
-
-    /** Messages to a removed node go to dead letters, and its leases expire. */
-    private static Function<String, ActorRef<EdgeMessage>> edges(NodeSystem system) {
-        ConcurrentHashMap<Address, ActorRef<EdgeMessage>> known = new ConcurrentHashMap<>();
-        ActorRefResolver resolver = ActorRefResolver.get(system.system());
-        return node -> system.settings()
-                .addressOf(node)
-                .map(address -> known.computeIfAbsent(
-                        address, _ -> resolver.resolveActorRef(address + "/user/" + Edge.ACTOR_NAME)))
-                .orElseGet(() -> system.system().deadLetters());
     }
 
     /** Starts cluster administration on this node. The caller closes it before the node. */
@@ -138,7 +127,12 @@ public final class HsmNode implements AutoCloseable {
     }
 
     public HsmService service() {
-        return edge.service();
+        return service;
+    }
+
+    /** The calls and rejections of each application on this node. */
+    public ApplicationTraffic traffic() {
+        return service.traffic();
     }
 
     /** The service that reseals tokens and sessions after the cluster key changes. */

@@ -73,6 +73,11 @@ public final class AccessPolicy {
         return Grant.has(openSlots, slot);
     }
 
+    /** Whether this policy refuses nothing at all. */
+    public boolean isUnrestricted() {
+        return unrestrictedSlots == Grant.ALL_SLOTS && rates.isUnlimited();
+    }
+
     /** Whether the grants refuse nothing in the slot. */
     public boolean isUnrestricted(SlotId slot) {
         return Grant.has(unrestrictedSlots, slot);

@@ -40,6 +40,8 @@ public enum Feature {
     STATUS_NOTICES(5),
     /** Applications are replicated state. Older nodes would admit them from their configuration files. */
     APPLICATION_REGISTRY(5),
+    /** Leaders filter searches by the grants of an application, and nodes share its rate limits. */
+    APPLICATION_GRANTS(5),
     /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
     CACHED_SEARCHES(5),
     /** Tokens record who created their objects, and how their keys are used. */

@@ -298,7 +298,7 @@ final class DataPlane {
 
     /** Returns the result if the keys may still be used. If a key was lost, reports the reason for that instead. */
     private <T> Outcome<T> released(Call call, EdgeSession session, ActiveOperation operation, Outcome<T> result) {
-        return result.isDone() || operation.hasLostKey()
+        return result.isDone() || operation.hasLostKey() || isRestricted(call, session)
                 ? checkKeys(call, session, operation).flatMap(_ -> result)
                 : result;
     }
@@ -316,11 +316,16 @@ final class DataPlane {
      * on this node meanwhile, returns OPERATION_NOT_INITIALIZED, and the client library restarts the operation.
      */
     private Outcome<Outcome.Unit> checkKeys(Call call, EdgeSession session, ActiveOperation.KeyInUse key) {
-        if (key.grant().isValid()) {
+        if (key.grant().isValid() && !isRestricted(call, session)) {
             return Outcome.OK;
         }
         return access.openKey(call, session, key.handle())
                 .flatMap(_ -> key.grant().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
+    }
+
+    /** The grants may have changed since the operation began. */
+    private static boolean isRestricted(Call call, EdgeSession session) {
+        return !call.access().policy().isUnrestricted(session.handle().slot());
     }
 
     Outcome<Outcome.Unit> cancel(Call call, SessionHandle handle, long number) {

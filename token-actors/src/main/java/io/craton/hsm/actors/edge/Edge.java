@@ -124,6 +124,7 @@ public final class Edge implements AutoCloseable {
                 replica,
                 builtIn,
                 new ApprovedKeyFilter(crypto.isInApprovedMode(), level),
+                new TokenSearch(client, consensus.self(), level),
                 consensus.self());
         OperationMeter meter = new OperationMeter();
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, transit);
@@ -139,8 +140,7 @@ public final class Edge implements AutoCloseable {
                 sessions,
                 parking,
                 new ObjectService(registry, sessions, access, crypto),
-                new ObjectFinder(
-                        new TokenSearch(client, consensus.self(), level), registry, sessions, replica, builtIn),
+                new ObjectFinder(access.grants(), registry, sessions, replica, builtIn),
                 factory,
                 new KeyPairFactory(factory, access, crypto, dispatcher, placement),
                 data,

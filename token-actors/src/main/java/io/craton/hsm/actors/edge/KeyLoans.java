@@ -58,6 +58,9 @@ final class KeyLoans {
         boolean asks = key.isWellFormed()
                 && !(access.open(call, session, key) instanceof Outcome.Done<ObjectResolver.Grant>(var grant)
                         && !grant.object().needsPinPerUse());
+        if (call.access().denial().isPresent()) {
+            return Outcome.refused(Fault.KEY_HANDLE_INVALID);
+        }
         return asks
                 ? sessions.loginForUse(call, session, key, use, pin)
                 : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);

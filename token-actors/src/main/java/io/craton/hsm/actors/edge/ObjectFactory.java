@@ -199,7 +199,10 @@ final class ObjectFactory {
 
     Outcome<ObjectHandle> copy(Call call, SessionHandle session, ObjectHandle source, Template changes) {
         return access.open(call, session, source)
-                .flatMap(grant -> ObjectRules.copied(grant.object().attributes(), changes)
+                .flatMap(grant -> registry.session(call, session)
+                        .flatMap(here -> access.grants()
+                                .checkCopy(call, here, grant.object().attributes()))
+                        .flatMap(_ -> ObjectRules.copied(grant.object().attributes(), changes))
                         .flatMap(attributes -> sessions.mayBecome(
                                         call, session, grant.object().attributes(), attributes)
                                 .flatMap(_ -> checked(call, session, attributes)))
@@ -286,7 +289,7 @@ final class ObjectFactory {
     }
 
     /**
-     * Checks the key policy and trust rules. Also fails early for a token object in a read-only session and for a
+     * Checks the grants, the key policy and trust rules. Also fails early for a token object in a read-only session and for a
      * private object without a user login.
      */
     Outcome<Attributes> checked(Call call, SessionHandle handle, Attributes attributes) {
@@ -300,7 +303,8 @@ final class ObjectFactory {
                                     ? Outcome.OK
                                     : Outcome.refused(Fault.USER_NOT_LOGGED_IN))
                     : Outcome.OK;
-            return visible.flatMap(_ -> sessions.mayMake(call, handle, attributes))
+            return visible.flatMap(_ -> access.grants().checkCreate(call, session, attributes))
+                    .flatMap(_ -> sessions.mayMake(call, handle, attributes))
                     .map(_ -> attributes);
         });
     }

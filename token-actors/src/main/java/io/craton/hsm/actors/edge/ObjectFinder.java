@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.FoundObjects;
+import io.craton.hsm.core.access.RelatedObjects;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -26,14 +27,14 @@ import java.util.stream.Stream;
  * majority, searches this node's copies of both if the minority policy allows it. Thread-safe.
  */
 final class ObjectFinder {
-    private final TokenSearch inTokens;
+    private final GrantChecks inTokens;
     private final SessionRegistry registry;
     private final SessionService sessions;
     private final ReplicaObjects replica;
     private final BuiltInObjects builtIn;
 
     ObjectFinder(
-            TokenSearch inTokens,
+            GrantChecks inTokens,
             SessionRegistry registry,
             SessionService sessions,
             ReplicaObjects replica,
@@ -82,6 +83,8 @@ final class ObjectFinder {
         return replica.of(call, slot).flatMap(objects -> {
             Stream<ObjectHandle> ofToken = objects.entrySet().stream()
                     .filter(entry -> entry.getValue().attributes().matches(wanted))
+                    .filter(entry -> RelatedObjects.isVisible(
+                            call.access().policy(), slot, entry.getValue().attributes(), GrantChecks.among(objects)))
                     .map(Map.Entry::getKey);
             Stream<ObjectHandle> ofSessions = registry.residencies().sessionsOf(call.application(), slot).stream()
                     .flatMap(owner -> handles(owner.matching(wanted), object -> !object.needsMajority()));

@@ -3,12 +3,14 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.Attributes;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -69,6 +71,7 @@ final class ObjectResolver {
     private final ReplicaObjects replica;
     private final BuiltInObjects builtIn;
     private final ApprovedKeyFilter keys;
+    private final GrantChecks grants;
     private final String self;
 
     ObjectResolver(
@@ -78,6 +81,7 @@ final class ObjectResolver {
             ReplicaObjects replica,
             BuiltInObjects builtIn,
             ApprovedKeyFilter keys,
+            TokenSearch search,
             String self) {
         this.tokens = tokens;
         this.registry = registry;
@@ -85,7 +89,16 @@ final class ObjectResolver {
         this.replica = replica;
         this.builtIn = builtIn;
         this.keys = keys;
+        this.grants = new GrantChecks(this::attributesOf, search, sessions, replica);
         this.self = self;
+    }
+
+    GrantChecks grants() {
+        return grants;
+    }
+
+    private Outcome<Attributes> attributesOf(Call call, EdgeSession session, ObjectHandle handle) {
+        return tokenObject(call, session, handle).map(grant -> grant.object().attributes());
     }
 
     /** The object {@code handle}, as {@code session} may see it. Refused: SESSION_HANDLE_INVALID, OBJECT_HANDLE_INVALID. */
@@ -109,20 +122,48 @@ final class ObjectResolver {
                 handle.isSessionObject() ? sessionObject(call, session, handle) : tokenObject(call, session, handle);
         if (opened instanceof Outcome.Done<Grant>(Grant grant)) {
             call.names().note(handle, grant.object().name());
+            if (!handle.isSessionObject()
+                    && !call.access().policy().seesAllObjects(session.handle().slot())) {
+                return grants.isVisible(call, session, grant.object().attributes())
+                        .flatMap(isVisible -> isVisible ? opened : hidden(call, session));
+            }
         }
         return opened;
     }
 
+    /** An object that is not granted gets the same answer as one that does not exist. */
+    private Outcome<Grant> hidden(Call call, EdgeSession session) {
+        return tokens.isWithoutMajority(session.handle().slot())
+                ? Outcome.refused(Fault.NO_MAJORITY)
+                : call.access().deny(Denial.OBJECT_NOT_GRANTED, Fault.OBJECT_HANDLE_INVALID);
+    }
+
+    /** Whether the application's grants allow using an object that it has opened, or reading its secret values. */
+    Outcome<Boolean> mayUse(Call call, EdgeSession session, ObjectHandle handle, EdgeObject object) {
+        return handle.isSessionObject() || handle.isBuiltIn()
+                ? Outcome.done(true)
+                : grants.mayUse(call, session, object.attributes());
+    }
+
     /**
      * Like {@link #open}, for a key that is about to be used. An unknown handle gives KEY_HANDLE_INVALID (PKCS#11 3.2,
-     * section 5.1.6), and a key that approved mode may not use gives KEY_FUNCTION_NOT_PERMITTED.
+     * section 5.1.6), and a key that approved mode or the grants do not allow gives KEY_FUNCTION_NOT_PERMITTED.
      */
     Outcome<Grant> openKey(Call call, SessionHandle session, ObjectHandle handle) {
-        return asKey(open(call, session, handle));
+        return switch (registry.session(call, session)) {
+            case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
+            case Outcome.Done<EdgeSession>(EdgeSession here) -> openKey(call, here, handle);
+        };
     }
 
     Outcome<Grant> openKey(Call call, EdgeSession session, ObjectHandle handle) {
-        return asKey(open(call, session, handle));
+        Outcome<Grant> opened = asKey(open(call, session, handle));
+        if (call.access().policy().isUnrestricted(session.handle().slot())) {
+            return opened;
+        }
+        return opened.flatMap(grant -> mayUse(call, session, handle, grant.object()))
+                .flatMap(may ->
+                        may ? opened : call.access().deny(Denial.USE_NOT_GRANTED, Fault.KEY_FUNCTION_NOT_PERMITTED));
     }
 
     /**

@@ -3,6 +3,8 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.AttributeAnswer;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.token.TokenMessage;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -11,7 +13,9 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.rules.Reading;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.session.CommittedVersion;
 import io.craton.hsm.core.session.PresentedReceipts;
@@ -30,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads, finds, changes and destroys objects for sessions on this node. Thread-safe. */
@@ -55,19 +60,33 @@ final class ObjectService {
 
     Outcome<List<AttributeAnswer>> attributes(
             Call call, SessionHandle session, ObjectHandle handle, List<AttributeType> types) {
-        return access.open(call, session, handle).flatMap(grant -> {
-            List<AttributeAnswer> answers = new ArrayList<>(types.size());
-            for (AttributeType type : types) {
-                switch (answer(grant.object(), type)) {
-                    case Outcome.Done<AttributeAnswer>(AttributeAnswer answer) -> answers.add(answer);
-                    case Outcome.Refused<AttributeAnswer>(Fault fault) -> {
-                        answers.forEach(ObjectService::close);
-                        return Outcome.refused(fault);
-                    }
+        return registry.session(call, session)
+                .flatMap(here -> access.open(call, here, handle)
+                        .flatMap(grant -> access.mayUse(call, here, handle, grant.object())
+                                .flatMap(mayUse -> answers(grant.object(), types, mayUse))));
+    }
+
+    /** @param mayUse whether the grants allow reading key material and the value of a data object */
+    private Outcome<List<AttributeAnswer>> answers(EdgeObject object, List<AttributeType> types, boolean mayUse) {
+        List<AttributeAnswer> answers = new ArrayList<>(types.size());
+        for (AttributeType type : types) {
+            Outcome<AttributeAnswer> next = mayUse || !isContent(object.attributes(), type)
+                    ? answer(object, type)
+                    : Outcome.done(new AttributeAnswer.Sensitive());
+            switch (next) {
+                case Outcome.Done<AttributeAnswer>(AttributeAnswer answer) -> answers.add(answer);
+                case Outcome.Refused<AttributeAnswer>(Fault fault) -> {
+                    answers.forEach(ObjectService::close);
+                    return Outcome.refused(fault);
                 }
             }
-            return Outcome.done(List.copyOf(answers));
-        });
+        }
+        return Outcome.done(List.copyOf(answers));
+    }
+
+    private static boolean isContent(Attributes object, AttributeType type) {
+        return ObjectRules.reading(object, type) == Reading.MATERIAL
+                || (type == AttributeType.VALUE && object.objectClass().equals(Optional.of(ObjectClass.DATA)));
     }
 
     private static void close(AttributeAnswer unsent) {
@@ -112,6 +131,19 @@ final class ObjectService {
      * destroyed it.
      */
     Outcome<Outcome.Unit> destroy(Call call, SessionHandle session, ObjectHandle handle) {
+        if (isRestricted(call, session, handle)) {
+            return withGranted(
+                    call,
+                    session,
+                    handle,
+                    object -> GrantChecks.require(
+                                    call, session.slot(), Right.DESTROY, object, Denial.DESTROY_NOT_GRANTED)
+                            .flatMap(_ -> ObjectRules.destroyable(object))
+                            .flatMap(_ -> tokenChange(
+                                    call,
+                                    session,
+                                    new TokenCommand.DestroyObject(sessions.cause(call), session, handle))));
+        }
         Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
                 .flatMap(grant -> ObjectRules.destroyable(grant.object().attributes()));
         boolean perhapsDestroyed =
@@ -138,6 +170,16 @@ final class ObjectService {
                     .flatMap(grant -> ObjectRules.changed(grant.object().attributes(), changes))
                     .map(_ -> Outcome.Unit.UNIT);
         }
+        if (isRestricted(call, session, handle)) {
+            return withGranted(
+                    call,
+                    session,
+                    handle,
+                    before -> changed(call, session, before, changes)
+                            .flatMap(after -> registry.session(call, session)
+                                    .flatMap(here -> access.grants().checkChange(call, here, before, after)))
+                            .flatMap(_ -> changeOnToken(call, session, handle, changes)));
+        }
         if (!handle.isSessionObject()) {
             return changeOnToken(call, session, handle, changes);
         }
@@ -149,6 +191,28 @@ final class ObjectService {
                                 session,
                                 handle,
                                 new SessionCommand.ChangeObject(sessions.request(call), owner.sealed(handle, next)))));
+    }
+
+    private static boolean isRestricted(Call call, SessionHandle session, ObjectHandle handle) {
+        return !handle.isSessionObject()
+                && !handle.isBuiltIn()
+                && !call.access().policy().isUnrestricted(session.slot());
+    }
+
+    /**
+     * Changes a token object for an application with grants. The change of a missing object is not passed to the leader,
+     * because a concurrent login or creation could make the object appear there unchecked. The leader is only asked
+     * whether an earlier attempt of the request has succeeded.
+     */
+    private Outcome<Outcome.Unit> withGranted(
+            Call call, SessionHandle session, ObjectHandle handle, Function<Attributes, Outcome<Outcome.Unit>> change) {
+        Outcome<Attributes> object = facts(call, session, handle);
+        if (object.equals(Outcome.refused(Fault.OBJECT_HANDLE_INVALID))
+                && call.access().denial().isEmpty()) {
+            return tokenChange(call, session, new TokenCommand.FindResult(sessions.cause(call)))
+                    .flatMap(_ -> call.retry().isSet() ? Outcome.OK : Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
+        }
+        return object.flatMap(change);
     }
 
     /**

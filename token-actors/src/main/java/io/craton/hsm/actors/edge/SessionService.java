@@ -7,6 +7,7 @@ import io.craton.hsm.actors.token.SealContext;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.codec.PersistedIds;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -397,6 +398,8 @@ final class SessionService {
         }
         return registry.session(call, handle)
                 .flatMap(session -> login(call, session))
+                // A login can outlast the grant that allowed it.
+                .map(login -> login.filter(_ -> call.access().policy().permitsAny(Right.SO, handle.slot())))
                 .flatMap(login -> call.rules().enforce(ObjectRules.checkTrust(before, after, login)));
     }
 

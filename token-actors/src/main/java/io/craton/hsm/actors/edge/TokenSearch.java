@@ -5,12 +5,14 @@ import io.craton.hsm.actors.FoundObjects;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.LeaseTerms;
 import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.lease.SearchGrant;
@@ -18,6 +20,7 @@ import io.craton.hsm.core.object.Attributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -36,11 +39,40 @@ final class TokenSearch {
 
     /** At most {@code limit} matching handles after {@code after}, in ascending order. */
     Outcome<List<ObjectHandle>> find(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        return inPages(after, limit, (last, size) -> page(call, session, wanted, last, size));
+    }
+
+    /** Like {@link #find}, without the objects that the caller's grants hide. Always asks the leader. */
+    Outcome<List<ObjectHandle>> findGranted(
+            Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        if (!Feature.APPLICATION_GRANTS.isIn(level.get())) {
+            // Only a node that has not learned the level yet gets here: grants on single keys need it too.
+            return Outcome.refused(Fault.DEVICE_ERROR);
+        }
+        SlotId slot = session.handle().slot();
+        List<String> grants = call.access().policy().grants().stream()
+                .filter(grant -> grant.covers(slot))
+                .map(Grant::text)
+                .toList();
+        return inPages(
+                after,
+                limit,
+                (last, size) -> tokens.ask(
+                        slot,
+                        call.deadlineNanos(),
+                        replyTo -> new TokenMessage.FindGranted(
+                                new TokenMessage.FindObjects(
+                                        call.application(), session.handle(), wanted, last, size, replyTo),
+                                grants)));
+    }
+
+    private static Outcome<List<ObjectHandle>> inPages(
+            ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> pages) {
         List<ObjectHandle> found = new ArrayList<>();
         while (true) {
             ObjectHandle last = found.isEmpty() ? after : found.getLast();
             int page = Math.min(limit - found.size(), TokenReply.MAX_FOUND);
-            switch (page(call, session, wanted, last, page)) {
+            switch (pages.apply(last, page)) {
                 case TokenReply.Found(List<ObjectHandle> more) -> {
                     found.addAll(more);
                     if (more.size() < page || found.size() == limit) {

@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.InvalidActorNameException;
@@ -26,6 +29,7 @@ import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
@@ -208,6 +212,17 @@ public final class NodeSystem implements AutoCloseable {
         } catch (InvalidActorNameException e) {
             throw new IllegalArgumentException("invalid or duplicate actor name: " + name, e);
         }
+    }
+
+    /** Finds the actor with this name on a node. Messages to a node that is not a member go to dead letters. */
+    public <T> Function<String, ActorRef<T>> actorsNamed(String name) {
+        Map<Address, ActorRef<T>> known = new ConcurrentHashMap<>();
+        ActorRefResolver resolver = ActorRefResolver.get(system());
+        return node -> settings()
+                .addressOf(node)
+                .map(address ->
+                        known.computeIfAbsent(address, _ -> resolver.<T>resolveActorRef(address + "/user/" + name)))
+                .orElseGet(() -> system().deadLetters());
     }
 
     /**

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -56,6 +57,10 @@ final class ReadHandler {
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),
                         now -> it.replyTo().tell(reader.find(now, it)));
+            case TokenMessage.FindGranted(TokenMessage.FindObjects it, List<String> grants) ->
+                whenGone(
+                        taken -> taken.isShownBySearch(it.application()),
+                        now -> it.replyTo().tell(reader.findGranted(now, it, grants)));
             case TokenMessage.LeaseSearch it -> search(state, it);
             case TokenMessage.ReadSession it ->
                 whenGone(

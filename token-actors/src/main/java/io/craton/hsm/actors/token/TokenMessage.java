@@ -86,6 +86,18 @@ public sealed interface TokenMessage extends ClusterMessage {
             implements Question {}
 
     /**
+     * Like {@link FindObjects}, without the objects that the application's grants hide.
+     *
+     * @param grants the text of each grant
+     */
+    record FindGranted(FindObjects search, List<String> grants) implements Question {
+        @Override
+        public ActorRef<TokenReply> replyTo() {
+            return search.replyTo();
+        }
+    }
+
+    /**
      * Like {@link FindObjects}, for the first page of a search, from a node that caches searches.
      *
      * @param needsLease whether the node wants a new or renewed search lease

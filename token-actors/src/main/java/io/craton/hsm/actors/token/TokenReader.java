@@ -1,7 +1,12 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.actors.FoundObjects;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.TokenView.PinStanding;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.access.RelatedObjects;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
@@ -26,9 +31,11 @@ import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -154,25 +161,47 @@ final class TokenReader {
     }
 
     TokenReply find(TokenState state, TokenMessage.FindObjects it) {
+        return find(state, it, _ -> true);
+    }
+
+    /** @param grants the text of each grant of the application */
+    TokenReply findGranted(TokenState state, TokenMessage.FindObjects it, List<String> grants) {
+        AccessPolicy policy;
+        try {
+            policy = new AccessPolicy(grants.stream().map(Grant::parse).toList(), Rates.UNLIMITED);
+        } catch (IllegalArgumentException e) {
+            return new TokenReply.Refusal(Fault.ARGUMENTS_BAD);
+        }
+        Function<Attributes, Stream<Attributes>> search = wanted ->
+                matching(state, it.application(), wanted, FoundObjects.START).map(Match::attributes);
+        return find(state, it, object -> RelatedObjects.isVisible(policy, state.slot(), object, search));
+    }
+
+    private TokenReply find(TokenState state, TokenMessage.FindObjects it, Predicate<Attributes> isGranted) {
         if (!state.hasSession(it.application(), it.session())) {
             return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
         }
-        boolean asUser = isUser(state, it.application());
-        int limit = Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND);
-        NavigableSet<ObjectHandle> candidates = vault.candidates(it.wanted(), state)
-                .orElseGet(() -> state.objects().navigableKeySet());
-        return new TokenReply.Found(candidates.tailSet(it.after(), false).stream()
-                .flatMap(handle -> state.object(handle).stream())
-                .filter(object -> visible(object, asUser) && matches(object, state, it.wanted()))
-                .limit(limit)
-                .map(StoredObject::handle)
+        return new TokenReply.Found(matching(state, it.application(), it.wanted(), it.after())
+                .filter(match -> isGranted.test(match.attributes()))
+                .limit(Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND))
+                .map(Match::handle)
                 .toList());
     }
 
-    private boolean matches(StoredObject object, TokenState state, Attributes wanted) {
-        return vault.attributes(object, state)
-                .filter(attributes -> attributes.matches(wanted))
-                .isPresent();
+    private record Match(ObjectHandle handle, Attributes attributes) {}
+
+    private Stream<Match> matching(TokenState state, ApplicationId application, Attributes wanted, ObjectHandle after) {
+        boolean asUser = isUser(state, application);
+        NavigableSet<ObjectHandle> candidates =
+                vault.candidates(wanted, state).orElseGet(() -> state.objects().navigableKeySet());
+        return candidates.tailSet(after, false).stream()
+                .flatMap(handle -> state
+                        .object(handle)
+                        .filter(object -> visible(object, asUser))
+                        .flatMap(object -> vault.attributes(object, state))
+                        .filter(attributes -> attributes.matches(wanted))
+                        .map(attributes -> new Match(handle, attributes))
+                        .stream());
     }
 
     TokenReply renew(TokenState state, TokenMessage.RenewLease it) {

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.wire;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.Serializer;
 import io.craton.hsm.actors.TokenView;
+import io.craton.hsm.actors.access.RateReport;
 import io.craton.hsm.actors.admin.AdminMessage;
 import io.craton.hsm.actors.admin.AdminReply;
 import io.craton.hsm.actors.admin.ApplicationView;
@@ -182,7 +183,10 @@ public final class MessageRegistry {
             new Entry(301, EdgeMessage.Evict.class),
             new Entry(302, EdgeMessage.Settled.class),
             new Entry(305, EdgeMessage.Invalidate.class),
-            new Entry(306, Invalidation.class));
+            new Entry(306, Invalidation.class),
+            new Entry(330, TokenMessage.FindGranted.class),
+            new Entry(331, RateReport.class),
+            new Entry(332, RateReport.Taken.class));
 
     /** 400 to 499: administration. */
     private static final List<Entry> ADMIN = List.of(
