@@ -119,61 +119,64 @@ public final class RequestDispatcher {
             case Request.SlotList list -> WireResult.of(slots.list(call, visible), FaultCodes::codeInSession, NO_TOKEN);
             case Request.PresentReceipts r ->
                 WireResult.of(receipts.present(call, r, this::isVisible), FaultCodes::codeInSession, NO_TOKEN);
-            case Request.TokenInfo r -> inSlot(r.slot(), slot -> slots.token(call, slot));
-            case Request.MechanismList r -> inSlot(r.slot(), slot -> slots.mechanisms());
-            case Request.InitToken r -> inSlot(r.slot(), slot -> slots.init(call, slot, r));
-            case Request.OpenSession r -> inSlot(r.slot(), slot -> slots.openSession(call, slot, r.readWrite()));
-            case Request.CloseAllSessions r -> inSlot(r.slot(), slot -> slots.closeAllSessions(call, slot));
-            case Request.CloseSession r -> inSession(r.session(), () -> sessions.close(call, r));
-            case Request.ParkSession r -> inSession(r.session(), () -> sessions.park(call, r));
-            case Request.ResumeSession r -> inSession(r.session(), () -> sessions.resume(call, r));
-            case Request.SessionInfo r -> inSession(r.session(), () -> sessions.info(call, r));
-            case Request.InitPin r -> inSession(r.session(), () -> sessions.initPin(call, r));
-            case Request.SetPin r -> inSession(r.session(), () -> sessions.setPin(call, r));
-            case Request.Login r -> inSession(r.session(), () -> sessions.login(call, r));
-            case Request.Logout r -> inSession(r.session(), () -> sessions.logout(call, r));
+            case Request.TokenInfo r -> inSlot(call, r.slot(), slot -> slots.token(call, slot));
+            case Request.MechanismList r -> inSlot(call, r.slot(), slot -> slots.mechanisms(call, slot));
+            case Request.InitToken r -> inSlot(call, r.slot(), slot -> slots.init(call, slot, r));
+            case Request.OpenSession r -> inSlot(call, r.slot(), slot -> slots.openSession(call, slot, r.readWrite()));
+            case Request.CloseAllSessions r -> inSlot(call, r.slot(), slot -> slots.closeAllSessions(call, slot));
+            case Request.CloseSession r -> inSession(call, r.session(), () -> sessions.close(call, r));
+            case Request.ParkSession r -> inSession(call, r.session(), () -> sessions.park(call, r));
+            case Request.ResumeSession r -> inSession(call, r.session(), () -> sessions.resume(call, r));
+            case Request.SessionInfo r -> inSession(call, r.session(), () -> sessions.info(call, r));
+            case Request.InitPin r -> inSession(call, r.session(), () -> sessions.initPin(call, r));
+            case Request.SetPin r -> inSession(call, r.session(), () -> sessions.setPin(call, r));
+            case Request.Login r -> inSession(call, r.session(), () -> sessions.login(call, r));
+            case Request.Logout r -> inSession(call, r.session(), () -> sessions.logout(call, r));
             case Request.CreateObject r ->
-                inSession(r.session(), () -> made(objects, publicObjects, it -> it.create(call, r)));
-            case Request.CopyObject r -> inSession(r.session(), () -> objects.copy(call, r));
-            case Request.DestroyObject r -> inSession(r.session(), () -> objects.destroy(call, r));
-            case Request.GetObjectSize r -> inSession(r.session(), () -> objects.size(call, r));
-            case Request.GetAttributes r -> inSession(r.session(), () -> objects.get(call, r));
-            case Request.SetAttributes r -> inSession(r.session(), () -> objects.set(call, r));
-            case Request.FindObjects r -> inSession(r.session(), () -> objects.find(call, r));
+                inSession(call, r.session(), () -> made(objects, publicObjects, it -> it.create(call, r)));
+            case Request.CopyObject r -> inSession(call, r.session(), () -> objects.copy(call, r));
+            case Request.DestroyObject r -> inSession(call, r.session(), () -> objects.destroy(call, r));
+            case Request.GetObjectSize r -> inSession(call, r.session(), () -> objects.size(call, r));
+            case Request.GetAttributes r -> inSession(call, r.session(), () -> objects.get(call, r));
+            case Request.SetAttributes r -> inSession(call, r.session(), () -> objects.set(call, r));
+            case Request.FindObjects r -> inSession(call, r.session(), () -> objects.find(call, r));
             case Request.KeyFacts r -> keyFacts(call, r);
             case Request.GenerateKey r ->
-                inSession(r.session(), () -> made(keys, publicKeys, it -> it.generate(call, r)));
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.generate(call, r)));
             case Request.PasswordKey r ->
-                inSession(r.session(), () -> made(keys, publicKeys, it -> it.fromPassword(call, r)));
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.fromPassword(call, r)));
             case Request.GenerateKeyPair r ->
-                inSession(r.session(), () -> made(keys, publicKeys, it -> it.generatePair(call, r)));
-            case Request.WrapKey r -> inSession(r.session(), () -> keys.wrap(call, r));
-            case Request.UnwrapKey r -> inSession(r.session(), () -> made(keys, publicKeys, it -> it.unwrap(call, r)));
-            case Request.DeriveKey r -> inSession(r.session(), () -> made(keys, publicKeys, it -> it.derive(call, r)));
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.generatePair(call, r)));
+            case Request.WrapKey r -> inSession(call, r.session(), () -> keys.wrap(call, r));
+            case Request.UnwrapKey r ->
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.unwrap(call, r)));
+            case Request.DeriveKey r ->
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.derive(call, r)));
             case Request.DeriveTlsKeys r ->
-                inSession(r.session(), () -> made(keys, publicKeys, it -> it.deriveTls(call, r)));
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.deriveTls(call, r)));
             case Request.EncapsulateKey r ->
-                inSession(r.session(), () -> made(keys, publicKeys, it -> it.encapsulate(call, r)));
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.encapsulate(call, r)));
             case Request.DecapsulateKey r ->
-                inSession(r.session(), () -> made(keys, publicKeys, it -> it.decapsulate(call, r)));
-            case Request.Sign r -> inSession(r.session(), () -> operations.sign(call, r));
-            case Request.Verify r -> inSession(r.session(), () -> operations.verify(call, r));
-            case Request.Encrypt r -> inSession(r.session(), () -> operations.encrypt(call, r));
-            case Request.Decrypt r -> inSession(r.session(), () -> operations.decrypt(call, r));
-            case Request.Digest r -> inSession(r.session(), () -> operations.digest(call, r));
-            case Request.SignRecover r -> inSession(r.session(), () -> operations.signRecoverably(call, r));
-            case Request.VerifyRecover r -> inSession(r.session(), () -> operations.recover(call, r));
-            case Request.CheckUse r -> inSession(r.session(), () -> operations.check(call, r));
+                inSession(call, r.session(), () -> made(keys, publicKeys, it -> it.decapsulate(call, r)));
+            case Request.Sign r -> inSession(call, r.session(), () -> operations.sign(call, r));
+            case Request.Verify r -> inSession(call, r.session(), () -> operations.verify(call, r));
+            case Request.Encrypt r -> inSession(call, r.session(), () -> operations.encrypt(call, r));
+            case Request.Decrypt r -> inSession(call, r.session(), () -> operations.decrypt(call, r));
+            case Request.Digest r -> inSession(call, r.session(), () -> operations.digest(call, r));
+            case Request.SignRecover r -> inSession(call, r.session(), () -> operations.signRecoverably(call, r));
+            case Request.VerifyRecover r -> inSession(call, r.session(), () -> operations.recover(call, r));
+            case Request.CheckUse r -> inSession(call, r.session(), () -> operations.check(call, r));
             case Request.ValidationFlags r -> WireResult.done(operations.validationFlags(r), NO_TOKEN);
-            case Request.OperationBegin r -> inSession(r.session(), () -> operations.begin(call, r));
-            case Request.OperationUpdate r -> inSession(r.session(), () -> operations.update(call, r));
-            case Request.OperationKey r -> inSession(r.session(), () -> operations.digestKey(call, r));
-            case Request.OperationFinish r -> inSession(r.session(), () -> operations.finish(call, r));
-            case Request.OperationCancel r -> inSession(r.session(), () -> operations.cancel(call, r));
-            case Request.GenerateRandom r -> inSession(r.session(), () -> operations.random(call, r));
+            case Request.OperationBegin r -> inSession(call, r.session(), () -> operations.begin(call, r));
+            case Request.OperationUpdate r -> inSession(call, r.session(), () -> operations.update(call, r));
+            case Request.OperationKey r -> inSession(call, r.session(), () -> operations.digestKey(call, r));
+            case Request.OperationFinish r -> inSession(call, r.session(), () -> operations.finish(call, r));
+            case Request.OperationCancel r -> inSession(call, r.session(), () -> operations.cancel(call, r));
+            case Request.GenerateRandom r -> inSession(call, r.session(), () -> operations.random(call, r));
             // Accepted and ignored: the DRBG seeds itself, but some applications give up on an error.
             case Request.SeedRandom r ->
                 inSession(
+                        call,
                         r.session(),
                         () -> hsm.ask(call, new HsmRequest.GetSession(new SessionHandle(r.session())))
                                 .map(_ -> new Reply.SeedRandom()));
@@ -181,22 +184,22 @@ public final class RequestDispatcher {
     }
 
     /** The stamp is read last, so that the reply to a change carries the new stamp. */
-    private WireResult inSlot(long number, Function<SlotId, Outcome<Reply>> action) {
+    private WireResult inSlot(Call call, long number, Function<SlotId, Outcome<Reply>> action) {
         if (number < 0 || number >= hsm.slots() || !visible.has((int) number)) {
             return WireResult.refused(FaultCodes.codeOf(Fault.SLOT_ID_INVALID), NO_TOKEN);
         }
         SlotId slot = new SlotId((int) number);
         Outcome<Reply> outcome = action.apply(slot);
-        return WireResult.of(outcome, FaultCodes::codeOf, hsm.stamp(slot));
+        return WireResult.of(outcome, FaultCodes::codeOf, stamp(call, slot));
     }
 
-    private WireResult inSession(long number, Supplier<Outcome<Reply>> action) {
+    private WireResult inSession(Call call, long number, Supplier<Outcome<Reply>> action) {
         SessionHandle session = new SessionHandle(number);
         if (!isVisible(session)) {
             return WireResult.refused(FaultCodes.codeOf(Fault.SESSION_HANDLE_INVALID), NO_TOKEN);
         }
         Outcome<Reply> outcome = action.get();
-        return WireResult.of(outcome, FaultCodes::codeInSession, hsm.stamp(session.slot()));
+        return WireResult.of(outcome, FaultCodes::codeInSession, stamp(call, session.slot()));
     }
 
     /**
@@ -209,15 +212,14 @@ public final class RequestDispatcher {
 
     /** The stamp is read first: facts that change meanwhile must not be cached under the stamp of the change. */
     private WireResult keyFacts(Call call, Request.KeyFacts request) {
-        long before = stamp(request.session());
-        WireResult answer = inSession(request.session(), () -> objects.keyFacts(call, request));
+        long before = stamp(call, new SessionHandle(request.session()).slot());
+        WireResult answer = inSession(call, request.session(), () -> objects.keyFacts(call, request));
         return new WireResult(answer.code(), answer.flags(), before, answer.body());
     }
 
-    /** 0 if the handle does not belong to a visible slot. */
-    private long stamp(long session) {
-        SlotId slot = new SessionHandle(session).slot();
-        return isVisible(slot) ? hsm.stamp(slot) : NO_TOKEN;
+    /** 0 if the application does not see the slot. */
+    private long stamp(Call call, SlotId slot) {
+        return isVisible(slot) && call.access().policy().sees(slot) ? hsm.stamp(slot) : NO_TOKEN;
     }
 
     private boolean isVisible(SessionHandle session) {

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.TokenView.PinStanding;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
@@ -40,7 +41,10 @@ final class SlotRequests {
         return hsm.ask(call, new HsmRequest.GetToken(slot)).map(token -> new Reply.TokenInfo(entry(token)));
     }
 
-    Outcome<Reply> mechanisms() {
+    Outcome<Reply> mechanisms(Call call, SlotId slot) {
+        if (!call.access().policy().sees(slot)) {
+            return Outcome.refused(Fault.SLOT_ID_INVALID);
+        }
         return Outcome.done(new Reply.MechanismList(MechanismNumbers.entries(hsm.mechanisms())));
     }
 

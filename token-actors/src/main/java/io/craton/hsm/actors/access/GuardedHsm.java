@@ -42,6 +42,11 @@ public final class GuardedHsm extends ForwardingHsm {
         return traffic;
     }
 
+    /** The slot that must be granted for a request, if any. */
+    public static Optional<SlotId> slotOf(HsmRequest<?> request) {
+        return Optional.ofNullable(Requirement.of(request).slot());
+    }
+
     @Override
     public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
         String application = call.access().application();

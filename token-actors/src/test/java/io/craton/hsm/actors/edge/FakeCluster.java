@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.MinorityPolicy;
+import io.craton.hsm.actors.access.ApplicationTraffic;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedKind;
@@ -233,6 +234,10 @@ public final class FakeCluster implements AutoCloseable {
             throw new IllegalArgumentException("no node " + node);
         }
         return found.service();
+    }
+
+    ApplicationTraffic traffic(String node) {
+        return Objects.requireNonNull(nodes.get(node)).traffic();
     }
 
     ResealingService sealing(String node) {

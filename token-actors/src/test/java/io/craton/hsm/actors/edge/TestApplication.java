@@ -13,6 +13,7 @@ import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.SessionView;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Behaves like the client library: numbers its requests and talks to one node at a time. Not thread-safe. */
 final class TestApplication {
@@ -50,6 +52,8 @@ final class TestApplication {
     private String node;
     private long sequence;
     private long moves;
+    private @Nullable String name;
+    private AccessPolicy policy = AccessPolicy.UNRESTRICTED;
 
     TestApplication(FakeCluster cluster, String node) {
         this(cluster, node, new Peer.LocalUser(1000));
@@ -100,7 +104,20 @@ final class TestApplication {
 
     Call call(Duration timeout) {
         sequence++;
-        return new Call(id, sequence, sequence, System.nanoTime() + timeout.toNanos(), moves);
+        return restricted(new Call(id, sequence, sequence, System.nanoTime() + timeout.toNanos(), moves));
+    }
+
+    /** Makes the next calls as a registered application with this policy. */
+    void restrict(String application, AccessPolicy current) {
+        name = application;
+        policy = current;
+    }
+
+    private Call restricted(Call call) {
+        if (name != null) {
+            call.access().restrict(name, policy);
+        }
+        return call;
     }
 
     /** A call with this content digest. */
@@ -114,26 +131,26 @@ final class TestApplication {
     }
 
     Call again(Call call, Duration timeout) {
-        return new Call(
+        return restricted(new Call(
                 call.application(),
                 call.sequence(),
                 call.oldestUnanswered(),
                 System.nanoTime() + timeout.toNanos(),
                 moves,
                 call.content(),
-                new RetryMark());
+                new RetryMark()));
     }
 
     /** Another request under the same number. */
     Call as(Call call, Octets content) {
-        return new Call(
+        return restricted(new Call(
                 call.application(),
                 call.sequence(),
                 call.oldestUnanswered(),
                 call.deadlineNanos(),
                 moves,
                 Optional.of(content),
-                new RetryMark());
+                new RetryMark()));
     }
 
     Secret pin(String text) {

@@ -185,6 +185,9 @@ class TravellingMessagesTest {
                 new TokenMessage.FindObjects(APPLICATION, SESSION, Attributes.NONE, OBJECT, 100, replyTo),
                 new TokenMessage.LeaseSearch(APPLICATION, SESSION, ATTRIBUTES, 100, "n2", true, false, replyTo),
                 new TokenMessage.ConfirmInvalidation("n3", 4, -7),
+                new TokenMessage.FindGranted(
+                        new TokenMessage.FindObjects(APPLICATION, SESSION, ATTRIBUTES, OBJECT, 100, replyTo),
+                        List.of("slot=0 label=web allow=use")),
                 new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", replyTo),

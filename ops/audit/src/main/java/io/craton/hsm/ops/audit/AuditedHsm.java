@@ -10,6 +10,7 @@ import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
 import io.craton.hsm.core.fault.Fault;
@@ -26,13 +27,14 @@ import io.craton.hsm.core.secret.Secret;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Records in the audit log every request that changes a token, uses a key or reads key material. A change is answered
  * only after its record is on disk, unless it only creates or destroys session objects and reveals no key material.
- * Queries, sessions, random bytes and digests of data are not recorded. Thread-safe.
+ * Queries, sessions, random bytes and digests of data are recorded only if they are denied. Thread-safe.
  */
 public final class AuditedHsm extends ForwardingHsm {
     private final Recorder recorder;
@@ -74,13 +76,14 @@ public final class AuditedHsm extends ForwardingHsm {
                     HsmRequest.ResumeSession _,
                     HsmRequest.CloseAllSessions _,
                     HsmRequest.GetSession _,
-                    HsmRequest.GetPublicAttributes _,
                     HsmRequest.FindObjects _,
                     HsmRequest.Digest _,
                     HsmRequest.GenerateRandom _,
                     HsmRequest.UpdateOperation _,
                     HsmRequest.PresentReceipts _,
-                    HsmRequest.CancelOperation _ -> next.ask(call, request);
+                    HsmRequest.CancelOperation _ -> query(call, request);
+            case HsmRequest.GetPublicAttributes r ->
+                query(call, r, () -> inSession("GetAttributeValue", r.session(), object(r.object())));
 
             case HsmRequest.InitToken r -> change(call, r, onToken("InitToken", r.slot()));
             case HsmRequest.InitPin r -> change(call, r, inSession("InitPIN", r.session()));
@@ -166,6 +169,22 @@ public final class AuditedHsm extends ForwardingHsm {
         return ticket;
     }
 
+    /** A request that is recorded only if it is denied. */
+    private <R> Outcome<R> query(Call call, HsmRequest<R> request, Supplier<Act> act) {
+        Outcome<R> outcome = next.ask(call, request);
+        if (call.access().denial().isPresent()) {
+            var _ = recorder.recordedAsDenied(call, act.get(), outcome);
+        }
+        return outcome;
+    }
+
+    private <R> Outcome<R> query(Call call, HsmRequest<R> request) {
+        return query(call, request, () -> {
+            String name = request.getClass().getSimpleName();
+            return GuardedHsm.slotOf(request).map(slot -> onToken(name, slot)).orElseGet(() -> Act.of(name));
+        });
+    }
+
     private <R> Outcome<R> use(Call call, HsmRequest<R> request, Act act) {
         return recorder.use(call, act, () -> next.ask(call, request));
     }
@@ -202,7 +221,7 @@ public final class AuditedHsm extends ForwardingHsm {
     /** A multi-part operation with a key is recorded before it produces output. Its updates are not recorded. */
     private Outcome<Unit> begin(Call call, HsmRequest.BeginOperation request) {
         if (request.use().key().equals(OperationSpec.NO_KEY)) {
-            return next.ask(call, request);
+            return query(call, request);
         }
         Operation operation = request.operation();
         Act act = keyUse(
@@ -217,13 +236,13 @@ public final class AuditedHsm extends ForwardingHsm {
 
     /** Only reads of key material are recorded, and the material is returned only after the record is written. */
     private Outcome<List<AttributeAnswer>> getAttributes(Call call, HsmRequest.GetAttributes request) {
-        return next.ask(call, request).flatMap(answers -> {
+        Supplier<Act> asked = () -> inSession("GetAttributeValue", request.session(), object(request.object()));
+        return query(call, request, asked).flatMap(answers -> {
             String read = IntStream.range(0, answers.size())
                     .filter(i -> answers.get(i) instanceof AttributeAnswer.Material)
                     .mapToObj(i -> request.types().get(i).toString())
                     .collect(Collectors.joining(" "));
-            Act act = inSession("GetAttributeValue", request.session(), object(request.object()), detail("read", read));
-            if (read.isEmpty() || recorder.reveal(call, act)) {
+            if (read.isEmpty() || recorder.reveal(call, asked.get().with(List.of(detail("read", read))))) {
                 return Outcome.done(answers);
             }
             answers.forEach(AuditedHsm::discard);

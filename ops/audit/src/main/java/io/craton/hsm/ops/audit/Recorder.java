@@ -2,6 +2,7 @@ package io.craton.hsm.ops.audit;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
 import io.craton.hsm.core.audit.Actor;
@@ -11,6 +12,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,6 +28,7 @@ public final class Recorder {
     private final AuditTrail trail;
     private final Clock clock;
     private final KeyUses keyUses;
+    private final DenialLimiter denials = new DenialLimiter();
 
     public Recorder(AuditTrail trail, Clock clock, KeyUses keyUses) {
         this.trail = trail;
@@ -51,6 +54,9 @@ public final class Recorder {
             return Outcome.refused(Fault.NO_MAJORITY);
         }
         Outcome<T> outcome = attempt(call, act, work);
+        if (recordedAsDenied(call, act, outcome)) {
+            return outcome;
+        }
         Act done = call.retry().isSet() ? act.with(List.of(Act.detail("retry", true))) : act;
         boolean recorded = outcome instanceof Outcome.Done<T>(T value)
                 ? write(entry(call, done.with(made.apply(value)), outcome), mayLag.test(value))
@@ -69,13 +75,38 @@ public final class Recorder {
 
     <T> Outcome<T> use(Call call, Act act, Supplier<Outcome<T>> work) {
         if (!keyUses.areRecorded()) {
-            return work.get();
+            Outcome<T> outcome = work.get();
+            var _ = recordedAsDenied(call, act, outcome);
+            return outcome;
         }
         if (!trail.isWritable()) {
             return Outcome.refused(Fault.NO_MAJORITY);
         }
         Outcome<T> outcome = attempt(call, act, work);
-        return write(entry(call, act, outcome), true) ? outcome : Outcome.refused(Fault.NO_MAJORITY);
+        return recordedAsDenied(call, act, outcome) || write(entry(call, act, outcome), true)
+                ? outcome
+                : Outcome.refused(Fault.NO_MAJORITY);
+    }
+
+    /**
+     * Records a call that the application's grants or rate limits refused, unless there are too many. Such a call has
+     * changed and revealed nothing, so it does not wait for the disk.
+     *
+     * @return false if the call was not denied
+     */
+    boolean recordedAsDenied(Call call, Act act, Outcome<?> outcome) {
+        Optional<Denial> denial = call.access().denial();
+        if (outcome.isDone() || denial.isEmpty()) {
+            return false;
+        }
+        denials.admit(String.valueOf(call.access().application()), denial.get(), clock.instant())
+                .ifPresent(suppressed -> {
+                    Act denied = act.with(
+                                    List.of(Act.detail("reason", denial.get().label())))
+                            .with(suppressed == 0 ? List.of() : List.of(Act.detail("suppressed", suppressed)));
+                    var _ = trail.writeSoon(entry(call, denied, outcome));
+                });
+        return true;
     }
 
     /** Records unexpected exceptions too, because the operation may still have taken effect. */

@@ -14,6 +14,8 @@ import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.TlsKeys;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -218,6 +220,26 @@ class AuditedHsmTest {
         assertThat(forwarded()).containsExactly(request);
         assertThat(answer).isEqualTo(next);
         assertRecorded(NOT_RECORDED.contains(type) ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("requests")
+    void recordsTheReasonOfEveryDeniedRequestButNotAFlood(Class<?> type) throws Exception {
+        keyUses = KeyUses.LEFT_OUT;
+        Call call = new Call(APPLICATION, 5, 5, Long.MAX_VALUE, 0);
+        call.access().restrict("web", AccessPolicy.NONE);
+        next = call.access().deny(Denial.SLOT_NOT_GRANTED, Fault.SESSION_HANDLE_INVALID);
+        HsmService audited = audited();
+
+        for (int i = 0; i <= DenialLimiter.MAX_RECORDS; i++) {
+            assertThat((Object) audited.ask(call, request(type))).isEqualTo(next);
+        }
+
+        assertThat(trail.awaited).isEmpty();
+        assertThat(trail.entries)
+                .hasSize(DenialLimiter.MAX_RECORDS)
+                .allSatisfy(
+                        entry -> assertThat(entry.act().details()).contains(Act.detail("reason", "slot-not-granted")));
     }
 
     /** The changes that are answered before their record is on disk, if they concern only session objects. */

@@ -1,0 +1,132 @@
+package io.craton.hsm.core.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyType;
+import io.craton.hsm.core.object.ObjectClass;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GrantTest {
+    private static final SlotId SLOT = new SlotId(1);
+    private static final Attributes KEY = Attributes.builder()
+            .put(ObjectClass.PRIVATE_KEY)
+            .put(KeyType.EC)
+            .put(AttributeType.LABEL, Octets.wrap("web-1".getBytes(StandardCharsets.UTF_8)))
+            .put(AttributeType.ID, Octets.ofHex("0a1b"))
+            .put(AttributeType.SIGN, true)
+            .build();
+
+    /** The second column is persisted, so existing lines never change. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            slot=0 label=web | slot=0 label=web allow=use | Use keys with label "web" in slot 0
+            allow=create,use label=web-* slot=2,0 | slot=0,2 label=web-* allow=use,create | Use and create keys with label starting with "web-" in slots 0 and 2
+            slot=63 label="a ""b"" ü=" | slot=63 label="a ""b"" ü=" allow=use | Use keys with label "a "b" ü=" in slot 63
+            slot=1 id=0A1B* allow=destroy | slot=1 id=0a1b* allow=destroy | Destroy keys with ID starting with 0a1b in slot 1
+            slot=1 sign=true key-type=ec class=private-key | slot=1 class=private-key key-type=ec sign=true allow=use | Use keys with class private-key, key type ec and sign true in slot 1
+            slot=1 modulus-bits=2048 | slot=1 modulus-bits=2048 allow=use | Use keys with modulus bits 2048 in slot 1
+            slot=1 keys=all allow=so | slot=1 keys=all allow=so | Act as security officer in slot 1
+            slot=all keys=all allow=so,destroy,create,use | slot=all keys=all allow=use,create,destroy,so | Use, create and destroy all keys and act as security officer in all slots
+            """)
+    void hasOneTextAndADescription(String entered, String text, String words) {
+        Grant grant = Grant.parse(entered);
+
+        assertThat(grant.text()).isEqualTo(text);
+        assertThat(Grant.parse(text)).isEqualTo(grant);
+        assertThat(grant.describe()).isEqualTo(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            label=web | needs slot=all or slot numbers
+            slot=64 label=web | from 0 to 63
+            slot=0 | either keys=all
+            slot=0 keys=all label=web | either keys=all
+            slot=0 keys=some | either keys=all
+            slot=0 label=* | use keys=all
+            slot=0 label=a*b | only at the end
+            slot=0 label=a label=b | twice
+            slot=0 label=a b | name=value pairs
+            slot=0 label="a | name=value pairs
+            slot=0 id=abc | hexadecimal
+            slot=0 value=00 | cannot be selected
+            slot=0 lable=web | cannot be selected
+            slot=0 sign=yes | true or false
+            slot=0 key-type=rot13 | must be one of
+            slot=0 label=web allow=sign | unknown operation
+            slot=0 label=web allow=so | whole token
+            """)
+    void explainsWhatIsWrongWithAText(String text, String message) {
+        assertThatIllegalArgumentException().isThrownBy(() -> Grant.parse(text)).withMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            slot=1 keys=all | true
+            slot=0 keys=all | false
+            slot=all label=web-1 | true
+            slot=1 label=web | false
+            slot=1 label=WEB-1 | false
+            slot=1 label=web* | true
+            slot=1 label=web-1* | true
+            slot=1 label=web-12* | false
+            slot=1 id=0a1b | true
+            slot=1 id=0a | false
+            slot=1 id=0a* | true
+            slot=1 label=web-1 key-type=ec sign=true | true
+            slot=1 label=web-1 key-type=rsa | false
+            slot=1 decrypt=false | false
+            """)
+    void selectsObjectsThatMeetEveryCondition(String text, boolean expected) {
+        assertThat(Grant.parse(text).selects(SLOT, KEY)).isEqualTo(expected);
+    }
+
+    @Test
+    void doesNotCombineTheOperationsOfOneGrantWithTheKeysOfAnother() {
+        AccessPolicy policy = new AccessPolicy(
+                List.of(Grant.parse("slot=1 label=web-1"), Grant.parse("slot=1 label=tmp-* allow=destroy")),
+                Rates.UNLIMITED);
+
+        assertThat(policy.permits(Right.USE, SLOT, KEY)).isTrue();
+        assertThat(policy.permits(Right.DESTROY, SLOT, KEY)).isFalse();
+        assertThat(policy.seesAllObjects(SLOT)).isFalse();
+        assertThat(policy.sees(new SlotId(65))).isFalse();
+        assertThat(AccessPolicy.NONE.sees(SLOT)).isFalse();
+    }
+
+    @Test
+    void isUnrestrictedOnlyWithEverySlotAndOperationAndNoRate() {
+        assertThat(AccessPolicy.UNRESTRICTED.isUnrestricted()).isTrue();
+        assertThat(AccessPolicy.unrestricted(2).isUnrestricted()).isFalse();
+        assertThat(AccessPolicy.unrestricted(2).isUnrestricted(SLOT)).isTrue();
+        assertThat(new AccessPolicy(AccessPolicy.UNRESTRICTED.grants(), new Rates(1, 0)).isUnrestricted())
+                .isFalse();
+        assertThat(new AccessPolicy(List.of(Grant.parse("slot=all keys=all allow=use,create,destroy")), Rates.UNLIMITED)
+                        .isUnrestricted(SLOT))
+                .isFalse();
+    }
+
+    @Test
+    void limitsGrantsAndValues() {
+        List<Grant> grants = IntStream.rangeClosed(0, AccessPolicy.MAX_GRANTS)
+                .mapToObj(i -> Grant.parse("slot=0 label=k" + i))
+                .toList();
+        String longest = "slot=0 label=" + "x".repeat(KeyCondition.MAX_VALUE_BYTES);
+
+        assertThat(new AccessPolicy(grants.subList(1, grants.size()), Rates.UNLIMITED).grants())
+                .hasSize(AccessPolicy.MAX_GRANTS);
+        assertThatIllegalArgumentException().isThrownBy(() -> new AccessPolicy(grants, Rates.UNLIMITED));
+        assertThat(Grant.parse(longest).keys()).hasSize(1);
+        assertThatIllegalArgumentException().isThrownBy(() -> Grant.parse(longest + "x"));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.craton.hsm.core.access;
+
+import org.jspecify.annotations.NullMarked;
