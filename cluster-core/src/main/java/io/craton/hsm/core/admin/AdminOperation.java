@@ -81,6 +81,7 @@ public enum AdminOperation {
             "/api/v1/cluster",
             VIEW_STATUS,
             "Show all nodes and groups, and how many more nodes may fail"),
+    ALERT_LIST("alert.list", GET, "/api/v1/alerts", VIEW_STATUS, "List the active alerts of the whole cluster"),
     CLUSTER_UPGRADE(
             "cluster.upgrade",
             POST,

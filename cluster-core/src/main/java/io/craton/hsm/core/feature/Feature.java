@@ -42,6 +42,8 @@ public enum Feature {
     APPLICATION_REGISTRY(5),
     /** Leaders filter searches by the grants of an application, and nodes share its rate limits. */
     APPLICATION_GRANTS(5),
+    /** The replicated state of the alerts, with the time of the last backup. */
+    SHARED_ALERTS(5),
     /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
     CACHED_SEARCHES(5),
     /** Tokens record who created their objects, and how their keys are used. */

@@ -83,7 +83,7 @@ class ArchitectureTest {
             AUDIT);
     private static final Module ADMIN = new Module(
             "ops/admin",
-            "ops.admin.. ops.api.. ops.approvals.. ops.operators.. ops.http.. "
+            "ops.admin.. ops.alerts.. ops.monitor.. ops.api.. ops.approvals.. ops.operators.. ops.http.. "
                     + "ops.console.. ops.grpc.. ops.jmx.. ops.metrics..",
             CORE,
             RAFT,

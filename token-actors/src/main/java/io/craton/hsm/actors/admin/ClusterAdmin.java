@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,9 +50,6 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     private static final Duration ANSWER_DEADLINE = Duration.ofSeconds(1);
     private static final Duration CONTACT_INTERVAL = Duration.ofSeconds(2);
 
-    /** A node that has not answered for this long is logged. */
-    private static final Duration SILENCE = Duration.ofSeconds(10);
-
     private final NodeSystem system;
     private final TokenAdminService tokens;
     private final ActorRef<AdminMessage> own;
@@ -61,7 +57,6 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     private final Map<Address, ActorRef<AdminMessage>> others = new ConcurrentHashMap<>();
     private final Map<String, NodeAnswer> known = new ConcurrentHashMap<>();
     private final Map<String, Instant> heard = new ConcurrentHashMap<>();
-    private final Set<String> silent = ConcurrentHashMap.newKeySet();
     private final PollingPace pace = new PollingPace();
     private final Supplier<ClusterLevel> level;
     private final NodeFacts facts;
@@ -94,7 +89,6 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
         List<String> names = names();
         known.keySet().retainAll(names);
         heard.keySet().retainAll(names);
-        silent.retainAll(names);
         if (Feature.STATUS_NOTICES.isIn(level.get())) {
             announceChanges(names);
         } else {
@@ -117,20 +111,6 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
         } catch (RuntimeException e) {
             // An exception would end the polling.
             LOG.warn("cannot read the status of this node: {}", e.toString());
-        }
-    }
-
-    private void hear(String node, Instant now) {
-        heard.put(node, now);
-        if (silent.remove(node)) {
-            LOG.info("node {} answers again", node);
-        }
-    }
-
-    private void miss(String node) {
-        Instant last = heard.get(node);
-        if (last != null && last.plus(SILENCE).isBefore(clock.instant()) && silent.add(node)) {
-            LOG.warn("node {} has not answered since {}", node, last);
         }
     }
 
@@ -376,10 +356,9 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             if (reply instanceof AdminReply.Described(NodeDescription description)
                     && description.node().equals(node)) {
                 Instant now = clock.instant();
-                hear(node, now);
+                heard.put(node, now);
                 answer = new NodeAnswer.Described(description, now);
             } else {
-                miss(node);
                 answer = new NodeAnswer.Silent(node, Optional.ofNullable(heard.get(node)));
             }
             known.put(node, answer);

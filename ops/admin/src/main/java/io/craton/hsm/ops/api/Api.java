@@ -35,6 +35,7 @@ public final class Api {
                         new SignInResource(node).routes(),
                         new OpenIdResource(node).routes(),
                         new ClusterResource(node, cluster).routes(),
+                        new AlertResource(node, configuration.node().name()).routes(),
                         new ClusterKeyResource(node).routes(),
                         new NodeResource(node, cluster).routes(),
                         new BackupResource(node).routes(),

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
-import io.craton.hsm.ops.audit.AuditProblem;
+import io.craton.hsm.ops.alerts.Alert;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of the cluster's status.
  *
  * @param answeredBy the node that collected the status
- * @param alarms the most severe first
+ * @param alerts the most severe first
  * @param versions the distinct versions of the nodes that responded; more than one during an upgrade
  * @param approvedOnly whether every node that responded runs in approved mode
  */
@@ -27,7 +27,7 @@ public record ClusterView(
         String name,
         String answeredBy,
         FailureTolerance failureTolerance,
-        List<Alarm> alarms,
+        List<AlertView> alerts,
         List<String> versions,
         int level,
         boolean approvedOnly,
@@ -61,7 +61,7 @@ public record ClusterView(
      * @param lastContactMillis the time since it last responded to the leader; -1 if it never has
      */
     public record Member(String name, String role, boolean leaves, long lagEntries, long lastContactMillis) {
-        boolean voter() {
+        public boolean voter() {
             return !role.equals(LEARNER);
         }
     }
@@ -122,8 +122,7 @@ public record ClusterView(
 
     public record Backend(String name, String version, boolean usable, String detail) {}
 
-    /** @param problems the audit log problems that the node {@code self} knows of */
-    public static ClusterView of(String name, String self, List<NodeAnswer> answers, List<AuditProblem> problems) {
+    public static ClusterView of(String name, String self, List<NodeAnswer> answers, List<Alert> alerts) {
         List<NodeDescription> described =
                 answers.stream().flatMap(answer -> description(answer).stream()).toList();
         Map<String, Long> committed = new HashMap<>();
@@ -137,7 +136,7 @@ public record ClusterView(
                 name,
                 self,
                 tolerance,
-                Alarm.of(tolerance, nodes, problems, Instant.now()),
+                alerts.stream().map(AlertView::of).toList(),
                 described.stream()
                         .map(NodeDescription::version)
                         .distinct()

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupException;
@@ -35,6 +36,9 @@ public interface NodeAccess {
 
     /** The cluster's key and its replacement. */
     Optional<KeyReplacement> keys();
+
+    /** The active alerts. */
+    AlertBoard alerts();
 
     /** The audit logs. */
     AuditLogService audit();

@@ -20,19 +20,19 @@ final class ClusterBean<T> extends MetricBean<T> implements NotificationEmitter 
     private final AtomicLong sequence = new AtomicLong();
     private final NotificationBroadcasterSupport listeners =
             new NotificationBroadcasterSupport(new MBeanNotificationInfo(
-                    Alert.types(),
+                    Notifier.types(),
                     Notification.class.getName(),
-                    "A change in the cluster. The user data names the subject."));
+                    "An alert has started or ended, or a group has another leader. The user data names the subject."));
 
     ClusterBean(MetricGroup<T> group, Readings readings, ClusterOperations operations) {
         super(group, List.of(), readings);
         this.operations = operations;
     }
 
-    void send(Alert alert, long nowMillis) {
+    void send(String type, String subject, String message, long timeMillis) {
         Notification notification =
-                new Notification(alert.type(), Names.CLUSTER, sequence.incrementAndGet(), nowMillis, alert.message());
-        notification.setUserData(alert.subject());
+                new Notification(type, Names.CLUSTER, sequence.incrementAndGet(), timeMillis, message);
+        notification.setUserData(subject);
         listeners.sendNotification(notification);
     }
 

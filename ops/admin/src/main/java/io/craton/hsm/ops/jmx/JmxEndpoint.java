@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.jmx;
 
+import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.Route;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
@@ -25,11 +26,14 @@ public final class JmxEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JmxEndpoint.class);
 
     private final JmxServer server;
-    private final AlertPoller poller;
+    private final AlertBoard alerts;
+    private final Notifier notifier;
 
-    private JmxEndpoint(JmxServer server, AlertPoller poller) {
+    private JmxEndpoint(JmxServer server, AlertBoard alerts, Notifier notifier) {
         this.server = server;
-        this.poller = poller;
+        this.alerts = alerts;
+        this.notifier = notifier;
+        alerts.subscribe(notifier);
     }
 
     /**
@@ -66,7 +70,7 @@ public final class JmxEndpoint implements AutoCloseable {
                 CallGuard.before(server, authenticator::caller, trail, operations),
                 authenticator);
         LOG.info("JMX listens on {}:{}", listener.host(), remote.port());
-        return new JmxEndpoint(remote, new AlertPoller(readings, beans));
+        return new JmxEndpoint(remote, readings.node().alerts(), new Notifier(readings, beans));
     }
 
     private static void registerPlatformBeans(MBeanServer server) {
@@ -91,7 +95,7 @@ public final class JmxEndpoint implements AutoCloseable {
 
     @Override
     public void close() {
-        poller.close();
+        alerts.unsubscribe(notifier);
         server.close();
     }
 }

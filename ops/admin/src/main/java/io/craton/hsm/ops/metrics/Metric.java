@@ -41,6 +41,7 @@ public record Metric<T>(
         ENTRIES("log entries"),
         SECONDS("seconds"),
         DAYS("days"),
+        BYTES("bytes"),
         TIMESTAMP("seconds since the epoch");
 
         private final String text;

@@ -6,10 +6,13 @@ import java.util.List;
 public final class Metrics {
     public static final List<MetricGroup<?>> ALL = List.of(
             ClusterMetrics.CLUSTER,
+            AlertMetrics.ALERT,
+            AlertMetrics.BACKUP,
             ClusterMetrics.GROUP,
             ClusterMetrics.PEER,
             ClusterMetrics.SLOT,
             NodeMetrics.NODE,
+            AlertMetrics.DISK,
             NodeMetrics.CRYPTO,
             NodeMetrics.GATEWAY,
             NodeMetrics.AUTH,

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.metrics;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.ClusterView;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.operators.SignInCount;
@@ -20,6 +21,7 @@ public final class Snapshot {
     private final Readings readings;
     private final Instant time;
     private final NodeDescription self;
+    private final AlertBoard.Evaluation alerts;
     private final Optional<ClusterView> cluster;
     private final Map<SlotId, Optional<TokenDescription>> tokens = new HashMap<>();
 
@@ -28,12 +30,9 @@ public final class Snapshot {
         this.readings = readings;
         this.time = readings.clock().instant();
         this.self = node.self();
+        this.alerts = node.alerts().latest();
         this.cluster = node.admin()
-                .map(admin -> ClusterView.of(
-                        readings.clusterName(),
-                        admin.self(),
-                        admin.lastKnown(),
-                        node.audit().problems()));
+                .map(admin -> ClusterView.of(readings.clusterName(), admin.self(), admin.lastKnown(), alerts.alerts()));
     }
 
     public Instant time() {
@@ -43,6 +42,10 @@ public final class Snapshot {
     /** The last known state of the cluster. Empty while this node is starting or rejoining the cluster. */
     public Optional<ClusterView> cluster() {
         return cluster;
+    }
+
+    AlertBoard.Evaluation alerts() {
+        return alerts;
     }
 
     NodeDescription self() {

@@ -50,8 +50,6 @@ class ClusterViewTest {
         assertThat(view.nodes().get(1).recovering()).isTrue();
         assertThat(view.nodes().get(1).groups().getFirst().role()).isEqualTo("recovering");
         assertThat(view.nodes().get(2).recovering()).isFalse();
-        assertThat(view.alarms())
-                .anyMatch(alarm -> alarm.subject().equals("n2") && alarm.words().startsWith("Recovering:"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -75,6 +76,11 @@ public record FakeNode(
     @Override
     public Optional<ClusterUpgrade> upgrade() {
         return Optional.empty();
+    }
+
+    @Override
+    public AlertBoard alerts() {
+        return new AlertBoard();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -80,6 +81,11 @@ final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Backups.Backup makeBackup() throws BackupException {
         throw new BackupException("no backup was made: nothing is kept here");
+    }
+
+    @Override
+    public AlertBoard alerts() {
+        return new AlertBoard();
     }
 
     @Override

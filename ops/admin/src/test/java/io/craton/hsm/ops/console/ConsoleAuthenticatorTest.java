@@ -12,6 +12,7 @@ import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
+import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
@@ -144,6 +145,11 @@ class ConsoleAuthenticatorTest {
         @Override
         public Backups.Backup makeBackup() throws BackupException {
             throw new BackupException("no backup was made: nothing is kept here");
+        }
+
+        @Override
+        public AlertBoard alerts() {
+            return new AlertBoard();
         }
 
         @Override

@@ -31,7 +31,7 @@ import picocli.CommandLine.ScopeType;
         footerHeading = "%n",
         footer = {
             "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node"
-                    + " reachable; 5 approval pending."
+                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert."
         })
 public final class AdminCli {
     @Option(
@@ -90,6 +90,7 @@ public final class AdminCli {
         commands.put("login", LoginCommand.class);
         commands.put("logout", LogoutCommand.class);
         commands.put("status", OverviewCommand.class);
+        commands.put("alerts", AlertsCommand.class);
         commands.put("cluster", ClusterCommands.class);
         commands.put("node", NodeCommands.class);
         commands.put("token", TokenCommands.class);

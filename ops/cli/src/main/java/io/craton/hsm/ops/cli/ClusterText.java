@@ -2,7 +2,6 @@ package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,16 +9,15 @@ import java.util.stream.StreamSupport;
 
 /** Formats the cluster status as text. */
 final class ClusterText {
-    private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
-
     private ClusterText() {}
 
     static String overview(JsonNode cluster) {
         return heading(cluster)
                 + System.lineSeparator()
+                + AlertText.summary(cluster)
+                + System.lineSeparator()
                 + nodes(cluster)
                 + unreachableHint(cluster)
-                + expiryWarning(cluster)
                 + System.lineSeparator()
                 + approvedOnly(cluster)
                 + backends(cluster);
@@ -72,20 +70,6 @@ final class ClusterText {
                 ? ""
                 : PlainText.of("No response from " + names
                                 + ". Run \"craton-hsm status\" on the node's machine to find the cause.")
-                        + System.lineSeparator();
-    }
-
-    private static String expiryWarning(JsonNode cluster) {
-        Instant limit = Instant.now().plus(EXPIRY_NOTICE);
-        String names = stream(cluster.path("nodes"))
-                .filter(node -> !earliestExpiry(node).isEmpty()
-                        && Instant.parse(earliestExpiry(node)).isBefore(limit))
-                .map(node -> node.path("name").asText())
-                .collect(Collectors.joining(", "));
-        return names.isEmpty()
-                ? ""
-                : PlainText.of("Warning: certificates expire within " + EXPIRY_NOTICE.toDays() + " days on " + names
-                                + ". Renew them, for example with \"craton-hsm certificate renew --all\".")
                         + System.lineSeparator();
     }
 

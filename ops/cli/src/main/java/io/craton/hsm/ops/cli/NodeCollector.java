@@ -133,19 +133,13 @@ final class NodeCollector {
         JsonNode cluster = client.call(AdminOperation.CLUSTER_SHOW);
         node = Optional.of(cluster.path("answeredBy").asText());
         cluster.path("nodes").forEach(member -> members.add(member.path("name").asText()));
-        TextTable alarms = new TextTable("ALARM", "SUBJECT", "DESCRIPTION");
-        cluster.path("alarms")
-                .forEach(it -> alarms.row(
-                        it.path("severity").asText(),
-                        it.path("subject").asText(),
-                        it.path("words").asText()));
         add("status.json", cluster);
         add(
                 "status.txt",
                 String.join(
                         "\n",
                         ClusterText.overview(cluster),
-                        alarms.toString(),
+                        AlertText.details(cluster),
                         MembersText.of(cluster),
                         CertificateText.table(cluster)));
     }

@@ -8,18 +8,16 @@ import picocli.CommandLine.Command;
 /** The {@code status} command: a one-screen overview of the cluster. */
 @Command(
         name = "status",
-        description = {
-            "Show the nodes, leaders, replication lag and self-test results.",
-            "Exits with code 4 if the cluster has no quorum."
-        })
+        description = {"Show the alerts, nodes, leaders, replication lag and self-test results.", AlertText.EXIT_CODES})
 final class OverviewCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {
         JsonNode cluster = client().call(AdminOperation.CLUSTER_SHOW);
         print(cluster, () -> ClusterText.overview(cluster));
-        return exitCode(cluster);
+        return exitCode(cluster) == ExitCode.OK ? AlertText.exitCode(cluster) : exitCode(cluster);
     }
 
+    /** Reflects only the quorum, without the delay of an alert. */
     static int exitCode(JsonNode cluster) {
         return cluster.path("failureTolerance").path("quorum").asBoolean() ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }

@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
         name = "support-bundle",
         description = {
             "Collect diagnostics from all nodes into a ZIP file that contains no secrets.",
-            "Asks every node in --endpoint for its status, alarms, self-tests, certificates, metrics, settings,"
+            "Asks every node in --endpoint for its status, alerts, self-tests, certificates, metrics, settings,"
                     + " recent log and threads. Works without a quorum. If a node does not answer, the file says why.",
-            "The file contains host names, addresses and the names of operators and applications. Review it"
+            "The file contains host names, addresses and the names of operators, applications and tokens. Review it"
                     + " before you share it.",
             "",
             "Example: craton-admin support-bundle outage.zip"

@@ -23,7 +23,7 @@ final class TrainingServer implements AutoCloseable {
     private static final String LENGTH = "Content-Length: ";
 
     private static final String STATUS = """
-            {"name": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alarms": [],
+            {"name": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alerts": [],
              "failureTolerance": {"quorum": true, "nodes": 0, "words": "no further node may fail"},
              "groups": [{"name": "meta", "leader": "n1", "term": 1, "committedIndex": 1,
                "members": [{"name": "n1", "role": "leader", "lagEntries": 0, "lastContactMillis": 0}]}],

@@ -25,5 +25,11 @@ public final class ExitCode {
     /** The test vectors have expired. */
     public static final int EXPIRED = 7;
 
+    /** Alerts are active, and none of them is critical. */
+    public static final int WARNING_ALERT = 8;
+
+    /** A critical alert is active. */
+    public static final int CRITICAL_ALERT = 9;
+
     private ExitCode() {}
 }

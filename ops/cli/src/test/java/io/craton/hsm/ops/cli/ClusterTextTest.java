@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class ClusterTextTest {
@@ -14,16 +12,6 @@ class ClusterTextTest {
         assertThat(overview("{'name': 'n1', 'answers': true}, {'name': 'n2', 'answers': false}"))
                 .contains("No response from n2. Run \"craton-hsm status\" on the node's machine to find the cause.");
         assertThat(overview("{'name': 'n1', 'answers': true}")).doesNotContain("No response");
-    }
-
-    @Test
-    void warnsAboutCertificatesThatExpireSoon() throws JsonProcessingException {
-        String node = "{'name': '%s', 'answers': true, 'certificates': [{'notAfter': '%s'}]}";
-        String soon = node.formatted("n1", Instant.now().plus(Duration.ofDays(29)));
-        String later = node.formatted("n2", Instant.now().plus(Duration.ofDays(31)));
-
-        assertThat(overview(soon + "," + later)).contains("certificates expire within 30 days on n1. Renew them");
-        assertThat(overview(later)).doesNotContain("Warning");
     }
 
     private static String overview(String nodes) throws JsonProcessingException {

@@ -49,6 +49,7 @@ public record NodeConfiguration(
         Map<AdminOperation, Integer> approvals,
         Crypto crypto,
         Limits limits,
+        AlertSettings alerts,
         LogFormat logFormat,
         EffectiveSettings settings) {
     /** The system property that holds the directory of the provider jars. The launchers set it. */

@@ -86,6 +86,7 @@ final class NodeConfigurationReader {
                 approvals(root, admin, signIn),
                 CryptoSection.read(root.optionalSection("crypto"), root.optionalSection("algorithms")),
                 limits(root.optionalSection("limits")),
+                AlertSettings.read(root.optionalSection("alerts")),
                 LogFormat.read(root.optionalSection("log")),
                 settings);
         root.refuseUnknownKeys();

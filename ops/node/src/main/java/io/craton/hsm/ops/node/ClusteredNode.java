@@ -23,6 +23,9 @@ import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.ops.admin.Drain;
 import io.craton.hsm.ops.admin.LocalNode;
+import io.craton.hsm.ops.alerts.AlertBoard;
+import io.craton.hsm.ops.alerts.AlertEvent;
+import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
@@ -30,6 +33,7 @@ import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.operators.BreakGlassFile;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;
@@ -43,6 +47,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -76,6 +81,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private final Drain drain;
     private final Backups backups;
     private final LocalNode local;
+    private final AlertBoard alerts = new AlertBoard();
+    private final AlertMonitor monitor;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-watch").factory());
@@ -135,6 +142,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 group -> Optional.ofNullable(serving)
                         .flatMap(parts -> parts.keys().left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised));
+        this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, Map::of);
     }
 
     private List<String> voters(GroupId group) {
@@ -186,6 +194,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                     new SelfTestMonitor(node.crypto, configuration.crypto().selfTestEvery(), node::stepAside));
             node.membership.begin(node.new Host());
             node.audit.follow(node::auditTree);
+            started.add(node.monitor).start();
             var unused =
                     node.watch.scheduleWithFixedDelay(node::poll, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
             started.keep();
@@ -274,6 +283,12 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 .map(ServingParts::auditTree);
     }
 
+    private Optional<AgreedState<SharedAlerts, AlertEvent>> sharedAlerts() {
+        return Optional.ofNullable(serving)
+                .filter(_ -> Feature.SHARED_ALERTS.isIn(foundation.level().get()))
+                .map(ServingParts::alerts);
+    }
+
     private NodeAccess access() {
         return new NodeAccess() {
             @Override
@@ -293,7 +308,14 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
             @Override
             public Backups.Backup makeBackup() throws BackupException {
-                return backups.make();
+                Backups.Backup backup = backups.make();
+                monitor.backupMade(backup.created());
+                return backup;
+            }
+
+            @Override
+            public AlertBoard alerts() {
+                return alerts;
             }
 
             @Override
@@ -425,6 +447,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
         closed = true;
         watch.shutdownNow();
+        monitor.close();
         if (api != null) {
             CloseStack.close(api);
         }

@@ -27,8 +27,7 @@ record NodeFoundation(
         ClusterKey clusterKey,
         NodeAudit audit,
         CryptoModule crypto,
-        RaftNode raft,
-        ExpiryMonitor expiry)
+        RaftNode raft)
         implements AutoCloseable {
 
     /** Adds each component to {@code started} as soon as it runs, so that it is closed if a later one fails. */
@@ -51,8 +50,7 @@ record NodeFoundation(
         RaftNode raft = started.add(startRaft(settings(configuration, certificates.node()), opening));
         CryptoModule crypto = started.add(opened(opening));
         audit.tested(crypto);
-        ExpiryMonitor expiry = started.add(new ExpiryMonitor(configuration));
-        return new NodeFoundation(level, certificates, clusterKey, audit, crypto, raft, expiry);
+        return new NodeFoundation(level, certificates, clusterKey, audit, crypto, raft);
     }
 
     private static CompletableFuture<CryptoModule> openCrypto(NodeConfiguration configuration) {
@@ -108,7 +106,6 @@ record NodeFoundation(
 
     @Override
     public void close() {
-        CloseStack.close(expiry);
         CloseStack.close(raft);
         CloseStack.close(crypto);
         CloseStack.close(audit);

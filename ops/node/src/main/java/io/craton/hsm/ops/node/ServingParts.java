@@ -35,6 +35,8 @@ import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.GatewayStartException;
 import io.craton.hsm.gateway.NetworkSettings;
 import io.craton.hsm.ops.admin.NodeCertificates;
+import io.craton.hsm.ops.alerts.AlertEvent;
+import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
@@ -79,6 +81,7 @@ final class ServingParts implements AutoCloseable {
             KeyReplacement.KIND,
             Leaving.KIND,
             DowningLeases.KIND,
+            SharedAlerts.KIND,
             AuditTreeUpdater.KIND,
             AgreedApprovals.KIND);
 
@@ -267,6 +270,8 @@ final class ServingParts implements AutoCloseable {
                         _ -> List.of(),
                         ServingParts::noOpKeyEvent),
                 new AgreedJournal<>(
+                        agreed.state(SharedAlerts.KIND), SharedAlerts.KIND, _ -> List.of(), SharedAlerts::noChange),
+                new AgreedJournal<>(
                         agreed.state(Leaving.KIND), Leaving.KIND, _ -> List.of(), _ -> new LeavingEvent.Gone("")),
                 new AgreedJournal<>(
                         agreed.state(AuditTreeUpdater.KIND),
@@ -333,6 +338,10 @@ final class ServingParts implements AutoCloseable {
     /** The pending node removals. */
     AgreedState<Leaving, LeavingEvent> leaving() {
         return agreed.state(Leaving.KIND);
+    }
+
+    AgreedState<SharedAlerts, AlertEvent> alerts() {
+        return agreed.state(SharedAlerts.KIND);
     }
 
     /** The cluster's audit tree. */

@@ -62,7 +62,7 @@ class SupportBundleIT {
             assertThat(bundle.file(i, "process.txt")).contains("java.runtime.version: 25", "-Xmx", "MemTotal");
             assertThat(bundle.file(i, "threads.txt")).contains("\"main\"", "NodeProcess.run");
             assertThat(bundle.file(i, "metrics.txt")).contains("craton_node_serving");
-            assertThat(bundle.file(i, "status.txt")).contains("n1", "n2", "n3", "ALARM", "FINGERPRINT");
+            assertThat(bundle.file(i, "status.txt")).contains("n1", "n2", "n3", "alerts", "FINGERPRINT");
             assertThat(bundle.file(i, "self-tests.json")).contains("\"passed\" : true");
             assertThat(bundle.file(i, "health.json")).contains("/health/quorum");
         }

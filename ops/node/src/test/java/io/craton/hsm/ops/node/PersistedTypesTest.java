@@ -25,6 +25,7 @@ import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.members.LeavingEvent;
 import java.io.NotSerializableException;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ class PersistedTypesTest {
             new ClusterLevel.Raised(2),
             new ClusterKeyEvent.Stored(Octets.wrap(new byte[8]), "n1"),
             new LeavingEvent.Gone("n1"),
+            new AlertEvent.BackupMade(1),
             new Hold("lease", "n1", 1),
             new AuditTreeEvent.Renewed("n1"),
             new ApprovalEvent.Forgotten(List.of()));

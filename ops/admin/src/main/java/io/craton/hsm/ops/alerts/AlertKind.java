@@ -1,0 +1,232 @@
+package io.craton.hsm.ops.alerts;
+
+import static io.craton.hsm.ops.alerts.AlertKind.Delay.LONG;
+import static io.craton.hsm.ops.alerts.AlertKind.Delay.NONE;
+import static io.craton.hsm.ops.alerts.AlertKind.Delay.SHORT;
+import static io.craton.hsm.ops.alerts.AlertKind.Severity.CRITICAL;
+import static io.craton.hsm.ops.alerts.AlertKind.Severity.WARNING;
+import static io.craton.hsm.ops.alerts.AlertKind.SubjectType.APPLICATION;
+import static io.craton.hsm.ops.alerts.AlertKind.SubjectType.CERTIFICATE;
+import static io.craton.hsm.ops.alerts.AlertKind.SubjectType.CLUSTER;
+import static io.craton.hsm.ops.alerts.AlertKind.SubjectType.NODE;
+import static io.craton.hsm.ops.alerts.AlertKind.SubjectType.TOKEN;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Every alert, the most severe first. The API, the command line, the console, JMX notifications, metrics, the
+ * Prometheus rules and the index of the runbooks are derived from this table.
+ *
+ * <p>IDs are persisted, and appear in the monitoring systems of users, so they must not change.
+ */
+public enum AlertKind {
+    NO_QUORUM(
+            "no-quorum",
+            CRITICAL,
+            CLUSTER,
+            SHORT,
+            "The cluster has no quorum",
+            "Start the stopped nodes or repair the network between them."),
+    NO_FAULT_TOLERANCE(
+            "no-fault-tolerance",
+            CRITICAL,
+            CLUSTER,
+            SHORT,
+            "The cluster cannot tolerate another node failure",
+            "Bring the missing nodes back, and do not stop any other node until then."),
+    SELF_TEST_FAILED(
+            "self-test-failed",
+            CRITICAL,
+            NODE,
+            NONE,
+            "A self-test has failed",
+            "Run 'craton-admin fips status' to see the test, fix the cause, and restart the node."),
+    AUDIT_LOG_PROBLEM(
+            "audit-log-problem",
+            CRITICAL,
+            NODE,
+            SHORT,
+            "An audit log has a problem",
+            "Run 'craton-admin audit status'. Check the node's disk, and keep a copy of a modified log."),
+    DISK_ALMOST_FULL(
+            "disk-almost-full",
+            CRITICAL,
+            NODE,
+            SHORT,
+            "A disk is almost full",
+            "Free space or enlarge the volume now. The node stops serving when its disk is full."),
+    CERTIFICATE_EXPIRED(
+            "certificate-expired",
+            CRITICAL,
+            CERTIFICATE,
+            NONE,
+            "A certificate or revocation list has expired",
+            "Replace the file now, for example with 'craton-hsm certificate renew --all'."),
+    PIN_LOCKED(
+            "pin-locked",
+            CRITICAL,
+            TOKEN,
+            NONE,
+            "A PIN is locked",
+            "Find the source of the wrong PINs in the audit log, then run 'craton-admin token unlock'."),
+    NODE_UNREACHABLE(
+            "node-unreachable",
+            WARNING,
+            NODE,
+            SHORT,
+            "A node is unreachable",
+            "Run 'craton-hsm status' on the node's machine to find the cause."),
+    NODE_NOT_SERVING(
+            "node-not-serving",
+            WARNING,
+            NODE,
+            LONG,
+            "A node does not serve applications",
+            "Run 'craton-hsm status' on the node's machine, and read its log."),
+    NODE_LAGGING(
+            "node-lagging",
+            WARNING,
+            NODE,
+            LONG,
+            "A node is behind in replication",
+            "Check the node's disk, processor load and network if the lag does not shrink."),
+    NODE_DRAINED(
+            "node-drained",
+            WARNING,
+            NODE,
+            NONE,
+            "A node is drained",
+            "When the maintenance is done, run 'craton-admin cluster drain NODE --off'."),
+    DISK_SPACE_LOW(
+            "disk-space-low",
+            WARNING,
+            NODE,
+            SHORT,
+            "Disk space is low",
+            "Move old backups off the node, or enlarge the volume."),
+    CERTIFICATE_EXPIRING(
+            "certificate-expiring",
+            WARNING,
+            CERTIFICATE,
+            NONE,
+            "A certificate or revocation list expires soon",
+            "Renew it, for example with 'craton-hsm certificate renew --all'."),
+    TLS_FILES_REJECTED(
+            "tls-files-rejected",
+            WARNING,
+            NODE,
+            SHORT,
+            "A node has rejected new TLS files",
+            "Correct the files before the node restarts. It cannot start with them."),
+    BACKUP_OVERDUE(
+            "backup-overdue",
+            WARNING,
+            CLUSTER,
+            NONE,
+            "A backup is overdue",
+            "Run 'craton-admin backup create', and copy the file off the node."),
+    CALLS_REJECTED(
+            "calls-rejected",
+            WARNING,
+            APPLICATION,
+            NONE,
+            "An application has many rejected calls",
+            "Look up its calls in the audit log. Correct its grants, limits or PIN, or revoke it.");
+
+    public enum Severity {
+        /** Applications are affected, or the next failure will affect them. */
+        CRITICAL,
+        /** Action is needed soon. */
+        WARNING;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** What the subject of an alert names. */
+    public enum SubjectType {
+        CLUSTER,
+        NODE,
+        TOKEN,
+        APPLICATION,
+        CERTIFICATE;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** How long a condition must last until the alert starts. */
+    public enum Delay {
+        /** The condition does not come and go by itself. */
+        NONE(0),
+        SHORT(1),
+        /** The condition is normal while a node starts. */
+        LONG(3);
+
+        private final int factor;
+
+        Delay(int factor) {
+            this.factor = factor;
+        }
+
+        /** The multiple of the configured delay. */
+        public int factor() {
+            return factor;
+        }
+    }
+
+    private final String id;
+    private final Severity severity;
+    private final SubjectType subjectType;
+    private final Delay delay;
+    private final String title;
+    private final String action;
+
+    AlertKind(String id, Severity severity, SubjectType subjectType, Delay delay, String title, String action) {
+        this.id = id;
+        this.severity = severity;
+        this.subjectType = subjectType;
+        this.delay = delay;
+        this.title = title;
+        this.action = action;
+    }
+
+    /** Empty for an alert that only a newer build knows. */
+    public static Optional<AlertKind> named(String id) {
+        return Arrays.stream(values()).filter(kind -> kind.id.equals(id)).findFirst();
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    public SubjectType subjectType() {
+        return subjectType;
+    }
+
+    public Delay delay() {
+        return delay;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /** The recommended action, in one or two sentences. */
+    public String action() {
+        return action;
+    }
+
+    /** The path of the runbook in the documentation. */
+    public String runbook() {
+        return "docs/operate/alerts/" + id + ".md";
+    }
+}

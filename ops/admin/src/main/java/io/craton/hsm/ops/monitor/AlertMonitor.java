@@ -1,0 +1,178 @@
+package io.craton.hsm.ops.monitor;
+
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.admin.NodeAnswer;
+import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.ops.alerts.Alert;
+import io.craton.hsm.ops.alerts.AlertBoard;
+import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
+import io.craton.hsm.ops.alerts.AlertEvent;
+import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.alerts.AlertLog;
+import io.craton.hsm.ops.alerts.SharedAlerts;
+import io.craton.hsm.ops.api.ClusterView;
+import io.craton.hsm.ops.api.NodeAccess;
+import io.craton.hsm.ops.config.AlertSettings;
+import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.metrics.SlotReadings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Evaluates the alerts on its own thread and posts them on the node's {@link AlertBoard}. Every node does this itself,
+ * so it also has alerts without a quorum. The replicated state adds what only other nodes can detect, and the start
+ * times. Thread-safe.
+ */
+public final class AlertMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AlertMonitor.class);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** Unless an input has changed or an alert is about to start or end, the alerts are evaluated only this often. */
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
+
+    private record Inputs(List<NodeAnswer> nodes, List<Finding> pins, SharedAlerts shared) {}
+
+    private final String self;
+    private final String clusterName;
+    private final AlertSettings settings;
+    private final NodeAccess node;
+    private final Supplier<Optional<AgreedState<SharedAlerts, AlertEvent>>> state;
+    private final Supplier<Map<String, Long>> rejectedCalls;
+    private final AlertTracker tracker;
+    private final AlertExchange exchange;
+    private final PinCheck pins;
+    private final DiskCheck disk;
+    private final ExpiryCheck expiry;
+    private final RejectionCheck rejections;
+    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("craton-alerts").factory());
+
+    /** The last status; kept while this node rejoins. Used only by the worker, like the following fields. */
+    private List<NodeAnswer> nodes;
+
+    private @Nullable Inputs evaluated;
+    private long evaluatedNanos;
+    private String lastFailure = "";
+
+    /**
+     * @param state empty while this node rejoins the cluster, and until the cluster level enables it
+     * @param rejectedCalls the totals of this node, by application
+     */
+    public AlertMonitor(
+            NodeConfiguration configuration,
+            NodeAccess node,
+            Supplier<Optional<AgreedState<SharedAlerts, AlertEvent>>> state,
+            Supplier<Map<String, Long>> rejectedCalls) {
+        long nanos = System.nanoTime();
+        this.self = configuration.node().name();
+        this.clusterName = configuration.cluster().name();
+        this.settings = configuration.alerts();
+        this.node = node;
+        this.state = state;
+        this.rejectedCalls = rejectedCalls;
+        this.tracker = new AlertTracker(settings.delay(), nanos);
+        this.exchange = new AlertExchange(self, nanos);
+        this.pins = new PinCheck(new SlotReadings(node, configuration.cluster().slots())::all, nanos);
+        this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);
+        this.expiry = new ExpiryCheck(configuration);
+        this.rejections = new RejectionCheck(self, settings);
+        this.nodes = List.of(new NodeAnswer.Silent(self, Optional.empty()));
+    }
+
+    public void start() {
+        node.alerts().subscribe(AlertLog::write);
+        var _ = worker.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Records the time of a backup in the cluster, as soon as it has a quorum. Does not block. */
+    public void backupMade(Instant at) {
+        exchange.backupMade(at);
+    }
+
+    private void poll() {
+        try {
+            step();
+            lastFailure = "";
+        } catch (RuntimeException e) {
+            // An uncaught exception would end the schedule.
+            if (!worker.isShutdown() && !e.toString().equals(lastFailure)) {
+                LOG.warn("cannot evaluate the alerts", e);
+            }
+            lastFailure = e.toString();
+        }
+    }
+
+    private void step() {
+        Optional<AgreedState<SharedAlerts, AlertEvent>> available = state.get().filter(exchange::refresh);
+        pins.refresh(node.tokenChanges(), System.nanoTime());
+        nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
+        Inputs inputs = new Inputs(nodes, pins.findings(), exchange.known());
+        long nanos = System.nanoTime();
+        if (inputs.equals(evaluated) && !tracker.isWaiting() && nanos - evaluatedNanos < IDLE_INTERVAL.toNanos()) {
+            return;
+        }
+        evaluated = inputs;
+        evaluatedNanos = nanos;
+        Instant now = Instant.now();
+        ClusterView cluster = ClusterView.of(clusterName, self, nodes, List.of());
+        Optional<DiskSpace> space = disk.measure();
+        tracker.update(findings(cluster, space, now, nanos), exchange.startTimes(), now, nanos);
+        List<String> members = nodes.stream().map(NodeAnswer::node).toList();
+        node.alerts()
+                .post(new AlertBoard.Evaluation(all(members), exchange.known().lastBackup(), space));
+        // Until all tokens have been read, a report would drop their alerts and lose the start times.
+        Optional<List<Alert>> shared =
+                leadsMeta(cluster) && pins.isComplete() ? Optional.of(tracker.shared()) : Optional.empty();
+        available.ifPresent(
+                it -> exchange.write(it, new AlertExchange.Report(tracker.local(), shared, members), now, nanos));
+    }
+
+    private List<Finding> findings(ClusterView cluster, Optional<DiskSpace> space, Instant now, long nanos) {
+        List<Finding> found = new ArrayList<>(ClusterChecks.of(cluster, settings.lagEntries()));
+        ClusterChecks.ofBackup(clusterName, exchange.known(), settings.backupAge(), now)
+                .ifPresent(found::add);
+        found.addAll(pins.findings());
+        space.flatMap(disk::check).ifPresent(found::add);
+        found.addAll(expiry.check(now));
+        found.addAll(rejections.check(rejectedCalls.get(), nanos));
+        node.audit()
+                .problems()
+                .forEach(it -> found.add(new Finding(
+                        AlertKind.AUDIT_LOG_PROBLEM,
+                        it.node(),
+                        it.message(),
+                        it.node().equals(self))));
+        return found;
+    }
+
+    /** The alerts of the whole cluster. Those that several nodes report are combined. */
+    private List<Alert> all(List<String> members) {
+        Map<Alert.Key, Alert> all = new HashMap<>();
+        Stream.of(tracker.shared(), tracker.local(), exchange.ofOthers(members))
+                .flatMap(List::stream)
+                .forEach(alert -> all.merge(alert.key(), alert, Alert::and));
+        return List.copyOf(all.values());
+    }
+
+    private boolean leadsMeta(ClusterView cluster) {
+        return cluster.groups().stream().anyMatch(group -> group.name().equals("meta") && self.equals(group.leader()));
+    }
+
+    @Override
+    public void close() {
+        worker.shutdownNow();
+    }
+}

@@ -1,0 +1,143 @@
+package io.craton.hsm.ops.monitor;
+
+import static io.craton.hsm.ops.monitor.Finding.shared;
+
+import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.alerts.SharedAlerts;
+import io.craton.hsm.ops.api.ClusterView;
+import io.craton.hsm.ops.api.ClusterView.Member;
+import io.craton.hsm.ops.api.ClusterView.Node;
+import io.craton.hsm.ops.api.ClusterView.Replica;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the conditions that follow from the status of the nodes and from the replicated state. Pure functions. */
+final class ClusterChecks {
+    /** A smaller cluster tolerates no failure by design. */
+    private static final int MIN_TOLERANT_VOTERS = 3;
+
+    private ClusterChecks() {}
+
+    static List<Finding> of(ClusterView cluster, long maxLagEntries) {
+        List<Finding> found = new ArrayList<>();
+        ofQuorum(cluster).ifPresent(found::add);
+        for (Node node : cluster.nodes()) {
+            if (node.answers()) {
+                found.addAll(ofService(node, cluster));
+                ofLag(node, maxLagEntries).ifPresent(found::add);
+                found.addAll(ofTls(node));
+            } else {
+                found.add(shared(AlertKind.NODE_UNREACHABLE, node.name(), silence(node, cluster)));
+            }
+        }
+        return found;
+    }
+
+    private static Optional<Finding> ofQuorum(ClusterView cluster) {
+        ClusterView.FailureTolerance tolerance = cluster.failureTolerance();
+        if (!tolerance.quorum()) {
+            String detail = "As seen by " + cluster.answeredBy() + ", " + tolerance.words() + ".";
+            return Optional.of(shared(AlertKind.NO_QUORUM, cluster.name(), detail));
+        }
+        long voters = members(cluster)
+                .filter(Member::voter)
+                .map(Member::name)
+                .distinct()
+                .count();
+        return tolerance.nodes() == 0 && voters >= MIN_TOLERANT_VOTERS
+                ? Optional.of(shared(
+                        AlertKind.NO_FAULT_TOLERANCE,
+                        cluster.name(),
+                        "Only " + (voters / 2 + 1) + " of " + voters + " nodes count towards the quorum."))
+                : Optional.empty();
+    }
+
+    private static Stream<Member> members(ClusterView cluster) {
+        return cluster.groups().stream().flatMap(group -> group.members().stream());
+    }
+
+    private static String silence(Node node, ClusterView cluster) {
+        String last = node.lastContact();
+        return "It has not responded to " + cluster.answeredBy()
+                + (last == null ? "." : " since " + time(Instant.parse(last)) + ".");
+    }
+
+    /** Reports causes rather than their effects: a failed or leaving node also drains and closes its gateway. */
+    private static List<Finding> ofService(Node node, ClusterView cluster) {
+        List<Finding> found = new ArrayList<>();
+        node.backends().stream()
+                .filter(backend -> !backend.usable())
+                .forEach(backend -> found.add(shared(
+                        AlertKind.SELF_TEST_FAILED,
+                        node.name(),
+                        "Backend " + backend.name() + " is disabled: " + backend.detail() + ".")));
+        boolean hasFailed = !found.isEmpty() && found.size() == node.backends().size();
+        if (hasFailed
+                || members(cluster).anyMatch(it -> it.leaves() && it.name().equals(node.name()))) {
+            return found;
+        }
+        if (Boolean.TRUE.equals(node.draining())) {
+            found.add(shared(AlertKind.NODE_DRAINED, node.name(), "It accepts no leadership and reports not ready."));
+        }
+        if (Boolean.FALSE.equals(node.serving()) && cluster.failureTolerance().quorum()) {
+            found.add(shared(
+                    AlertKind.NODE_NOT_SERVING,
+                    node.name(),
+                    "It is starting, catching up, cut off from a leader, or cannot write its audit log."));
+        }
+        return found;
+    }
+
+    private static Optional<Finding> ofLag(Node node, long maxLagEntries) {
+        if (Boolean.TRUE.equals(node.recovering())) {
+            return Optional.of(shared(
+                    AlertKind.NODE_LAGGING,
+                    node.name(),
+                    "It started without data, and does not count towards the quorum until it has caught up."));
+        }
+        return node.groups().stream()
+                .filter(replica -> replica.lagEntries() > maxLagEntries)
+                .max(Comparator.comparingLong(Replica::lagEntries))
+                .map(replica -> shared(
+                        AlertKind.NODE_LAGGING,
+                        node.name(),
+                        "It is " + replica.lagEntries() + " entries behind in group " + replica.group() + "."));
+    }
+
+    private static List<Finding> ofTls(Node node) {
+        List<Finding> found = new ArrayList<>();
+        for (ClusterView.Certificate certificate : node.certificates()) {
+            if (certificate.refused() != null) {
+                found.add(shared(
+                        AlertKind.TLS_FILES_REJECTED,
+                        node.name(),
+                        "It still uses the former files for " + certificate.use() + ", whose certificate expires at "
+                                + certificate.notAfter() + ": "
+                                + certificate.refused().reason() + "."));
+            }
+        }
+        return found;
+    }
+
+    /** A cluster without a backup has {@code maxAge} to make its first one. */
+    static Optional<Finding> ofBackup(String cluster, SharedAlerts state, Duration maxAge, Instant now) {
+        Optional<Instant> last = state.lastBackup();
+        return last.or(state::trackedSince)
+                .filter(begin -> !maxAge.isZero() && now.isAfter(begin.plus(maxAge)))
+                .map(begin -> shared(
+                        AlertKind.BACKUP_OVERDUE,
+                        cluster,
+                        (last.isPresent() ? "The last backup was made at " : "No backup was made since ") + time(begin)
+                                + "."));
+    }
+
+    private static Instant time(Instant exact) {
+        return exact.truncatedTo(ChronoUnit.SECONDS);
+    }
+}

@@ -1,0 +1,115 @@
+package io.craton.hsm.ops.monitor;
+
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.RevocationList;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.config.NodeConfiguration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509CRL;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks when this node's certificates, CAs and revocation lists expire. Parses a file only when it has changed. Not
+ * thread-safe.
+ */
+final class ExpiryCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(ExpiryCheck.class);
+
+    private record Validity(String what, Instant begin, Instant end) {}
+
+    private record Parsed(String version, List<Validity> validities) {}
+
+    private final String node;
+    private final Duration notice;
+    private final Set<Path> files = new LinkedHashSet<>();
+    private final Set<Path> lists = new LinkedHashSet<>();
+    private final Map<Path, Parsed> parsed = new HashMap<>();
+
+    ExpiryCheck(NodeConfiguration configuration) {
+        this.node = configuration.node().name();
+        this.notice = configuration.alerts().expiryNotice();
+        NodeConfiguration.Tls tls = configuration.tls();
+        files.addAll(List.of(tls.certificate(), tls.ca()));
+        lists.addAll(tls.revocationLists());
+        configuration.admin().ifPresent(admin -> {
+            files.addAll(List.of(admin.certificate(), admin.operators().authorities()));
+            lists.addAll(admin.operators().revocationLists());
+        });
+        configuration.gateway().network().ifPresent(network -> {
+            files.addAll(List.of(network.certificate(), network.authorities()));
+            lists.addAll(network.revocationLists());
+        });
+        files.addAll(lists);
+    }
+
+    List<Finding> check(Instant now) {
+        List<Finding> found = new ArrayList<>();
+        for (Path file : files) {
+            validities(file).forEach(validity -> check(file, validity, now).ifPresent(found::add));
+        }
+        return found;
+    }
+
+    /** Short-lived files are renewed automatically, so the notice is at most a quarter of their lifetime. */
+    private Optional<Finding> check(Path file, Validity validity, Instant now) {
+        Instant end = validity.end();
+        Duration quarter = Duration.between(validity.begin(), end).dividedBy(4);
+        if (now.isBefore(end.minus(quarter.compareTo(notice) < 0 ? quarter : notice))) {
+            return Optional.empty();
+        }
+        boolean isValid = now.isBefore(end);
+        return Optional.of(Finding.local(
+                isValid ? AlertKind.CERTIFICATE_EXPIRING : AlertKind.CERTIFICATE_EXPIRED,
+                file.getFileName() + " on " + node,
+                validity.what() + " in " + file + (isValid ? " expires at " : " expired at ") + end + "."));
+    }
+
+    /** If a file becomes unreadable, the node continues to use its former content, so that is what is checked. */
+    private List<Validity> validities(Path file) {
+        Parsed known = parsed.getOrDefault(file, new Parsed("", List.of()));
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            String version = attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();
+            if (!version.equals(known.version())) {
+                known = new Parsed(version, lists.contains(file) ? ofList(file) : ofCertificates(file));
+                parsed.put(file, known);
+            }
+        } catch (IOException | GeneralSecurityException | TlsFilesException e) {
+            LOG.debug("cannot check when {} expires: {}", file, e.toString());
+        }
+        return known.validities();
+    }
+
+    private static List<Validity> ofCertificates(Path file) {
+        return PemFiles.certificates(file).stream()
+                .map(it -> new Validity(
+                        "The certificate " + it.getSubjectX500Principal().getName(),
+                        it.getNotBefore().toInstant(),
+                        it.getNotAfter().toInstant()))
+                .toList();
+    }
+
+    private static List<Validity> ofList(Path file) throws IOException, GeneralSecurityException {
+        X509CRL list = RevocationList.read(file);
+        return Optional.ofNullable(list.getNextUpdate())
+                .map(end ->
+                        new Validity("The revocation list", list.getThisUpdate().toInstant(), end.toInstant()))
+                .stream()
+                .toList();
+    }
+}

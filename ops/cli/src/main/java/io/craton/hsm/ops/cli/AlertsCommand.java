@@ -1,0 +1,23 @@
+package io.craton.hsm.ops.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import picocli.CommandLine.Command;
+
+/** The {@code alerts} command. */
+@Command(
+        name = "alerts",
+        description = {
+            "Show the active alerts of the whole cluster, with start time, recommended action and runbook.",
+            AlertText.EXIT_CODES,
+            "",
+            "Example: craton-admin alerts -o json"
+        })
+final class AlertsCommand extends AdminCommand {
+    @Override
+    public Integer call() throws CliException {
+        JsonNode alerts = client().call(AdminOperation.ALERT_LIST);
+        print(alerts, () -> AlertText.details(alerts));
+        return AlertText.exitCode(alerts);
+    }
+}
