@@ -1,128 +1,94 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.core.admin.Permission
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
+@import java.util.List
+@import java.util.Map
 @param Frame frame
 @param JsonNode cluster
-!{boolean may = frame.may(Permission.OPERATE_NODES);}
-!{boolean mayChange = frame.may(Permission.CHANGE_MEMBERSHIP);}
-!{String words = cluster.path("failureTolerance").path("words").asText();}
-@template.layout(frame = frame, content = @`
-<p class="lead">${Character.toUpperCase(words.charAt(0)) + words.substring(1)}.</p>
-@if(!may)
-  <p class="muted">Draining a node or transferring leadership requires the operator or cluster admin role.</p>
-@endif
-<section aria-labelledby="each">
-  <h2 id="each">Nodes</h2>
-  <table class="stack">
-    <thead><tr><th scope="col">Node</th><th scope="col">State</th><th scope="col">Leader of</th><th scope="col">Version</th><th scope="col" class="num">Uptime</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-    <tbody>
-      @for(JsonNode node : cluster.path("nodes"))
-        !{boolean reachable = node.path("answers").asBoolean();}
-        !{boolean draining = node.path("draining").asBoolean();}
-        !{boolean recovering = node.path("recovering").asBoolean();}
-        <tr>
-          <th scope="row">${node.path("name").asText()}</th>
-          <td data-label="State"><span class="pill ${!reachable ? "bad" : draining || recovering ? "warn" : "good"}">${!reachable ? "unreachable" : draining ? "drained" : recovering ? "recovering" : "serving"}</span></td>
+!{JsonNode nodes = cluster.path("nodes");}
+@template.layout(frame = frame, lead = Format.sentence(cluster.path("failureTolerance").path("words").asText()), actions = @`
+@template.ui.menu(label = "Actions", about = "for the cluster", content = @`
+  @if(frame.may(AdminOperation.BACKUP_CREATE))
+    @template.ui.dialog(frame = frame, label = "Create a backup", action = "/nodes/backup", cli = "craton-admin backup create", content = @`
+      <p>Writes a backup of the cluster to a file on ${frame.node()}. Copy the file to another machine afterwards.</p>
+    `)
+  @endif
+  @if(frame.may(AdminOperation.NODE_ADD))
+    @template.ui.dialog(frame = frame, label = "Add a node", submit = "Add", action = "/nodes/add", content = @`
+      <p>The node must already be running. It receives a copy of all tokens.</p>
+      <div class="fields">
+        @template.ui.field(label = "Name", name = "name", required = true)
+        @template.ui.field(label = "Host", name = "host", required = true)
+        @template.ui.field(label = "Raft port", name = "raftPort", type = "number", required = true)
+        @template.ui.field(label = "Actor port", name = "actorPort", type = "number", required = true)
+      </div>
+    `)
+  @endif
+  @if(frame.may(AdminOperation.CLUSTER_UPGRADE) && nodes.valueStream().allMatch(node -> node.path("level").asInt() > cluster.path("level").asInt()))
+    @template.ui.confirm(frame = frame, label = "Upgrade", about = "the cluster", action = "/nodes/upgrade", cli = "craton-admin cluster upgrade", loss = "Enables the features of the new build. Nodes can then no longer run an older build.")
+  @endif
+`)
+`, content = @`
+@template.nodeTabs(current = "/nodes")
+<table class="stack" aria-label="Nodes">
+  <thead><tr><th scope="col">Node</th><th scope="col">State</th><th scope="col">Leader of</th><th scope="col">Version</th><th scope="col">Uptime</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+  <tbody>
+    @for(JsonNode node : nodes)
+      !{String name = node.path("name").asText();}
+      !{boolean reachable = node.path("answers").asBoolean();}
+      <tr>
+        <th scope="row">${name}</th>
+        <td>@template.nodeState(node = node)</td>
+        @if(reachable)
           <td data-label="Leader of">${node.path("leads").isEmpty() ? "–" : Format.joined(node.path("leads"))}</td>
-          <td data-label="Version">${reachable ? node.path("version").asText() : "–"}</td>
-          <td class="num" data-label="Uptime">${reachable ? Format.duration(node.path("uptimeSeconds").asLong()) : "–"}</td>
-          <td class="do">
-            @if(may && reachable)
-              <form method="post" action="/nodes/${node.path("name").asText()}/drain">
-                <input type="hidden" name="form-token" value="${frame.formToken()}">
-                <input type="hidden" name="draining" value="${draining ? "false" : "true"}">
-                <button type="submit" class="quiet">${draining ? "Stop draining" : "Drain"} <span class="unseen">${node.path("name").asText()}</span></button>
-              </form>
+          <td data-label="Version">${node.path("version").asText()}</td>
+          <td data-label="Uptime">${Format.duration(node.path("uptimeSeconds").asLong())}</td>
+        @else
+          <td colspan="3">Last seen: @template.ui.time(frame = frame, at = node.path("lastContact").asText(), style = "ago")</td>
+        @endif
+        <td class="do">@template.ui.menu(about = "node " + name, content = @`
+          @if(reachable && frame.may(AdminOperation.NODE_DRAIN))
+            @if(node.path("draining").asBoolean())
+              @template.ui.action(frame = frame, label = "Stop draining", about = name, action = "/nodes/" + name + "/drain", fields = Map.of("draining", "false"))
+            @else
+              @template.ui.dialog(frame = frame, label = "Drain", about = "node " + name, action = "/nodes/" + name + "/drain", fields = Map.of("draining", "true"), cli = "craton-admin cluster drain " + name, content = @`
+                <p>Moves all leadership away from ${name}, so that you can stop it without an election. You can undo this.</p>
+              `)
             @endif
-          </td>
-        </tr>
-      @endfor
-    </tbody>
-  </table>
-</section>
-<section aria-labelledby="leadership">
-  <h2 id="leadership">Leadership</h2>
+          @endif
+          @if(nodes.size() > 1 && frame.may(AdminOperation.NODE_REMOVE))
+            @template.ui.confirm(frame = frame, label = "Remove", about = "node " + name, action = "/nodes/" + name + "/remove", type = name, cli = "craton-admin node remove " + name, loss = name + " leaves every Raft group and shuts down. Applications can no longer connect to it, and the cluster keeps " + (nodes.size() - 1) + " of its " + nodes.size() + " copies of each token.", content = @`
+              @template.ui.check(label = "Remove it even if the cluster can then tolerate no failure", name = "force")
+            `)
+          @endif
+        `)</td>
+      </tr>
+    @endfor
+  </tbody>
+</table>
+<section aria-labelledby="groups">
+  <h2 id="groups">Raft groups</h2>
   <table class="stack">
-    <thead><tr><th scope="col">Group</th><th scope="col">Leader</th><th scope="col" class="num">Term</th><th scope="col">Transfer to</th></tr></thead>
+    <thead><tr><th scope="col">Group</th><th scope="col">Leader</th><th scope="col">Other members</th><th scope="col" class="num wide-only">Term</th><th scope="col" class="num wide-only">Committed</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
     <tbody>
       @for(JsonNode group : cluster.path("groups"))
+        !{String name = group.path("name").asText();}
+        !{List<String> candidates = nodes.valueStream().filter(node -> node.path("answers").asBoolean() && !node.path("draining").asBoolean() && !node.path("name").equals(group.path("leader"))).flatMap(node -> List.of(node.path("name").asText(), node.path("name").asText()).stream()).toList();}
         <tr>
-          <th scope="row">${group.path("name").asText()}</th>
-          <td data-label="Leader">${group.hasNonNull("leader") ? group.path("leader").asText() : "none"}</td>
-          <td class="num" data-label="Term">${group.path("term").asText()}</td>
-          <td data-label="Transfer to">
-            @if(may)
-              <form class="row" method="post" action="/groups/${group.path("name").asText()}/leader">
-                <input type="hidden" name="form-token" value="${frame.formToken()}">
-                @for(JsonNode node : cluster.path("nodes"))
-                  @if(node.path("answers").asBoolean() && !node.path("name").asText().equals(group.path("leader").asText()))
-                    <button type="submit" class="quiet" name="node" value="${node.path("name").asText()}">${node.path("name").asText()}<span class="unseen"> as leader of ${group.path("name").asText()}</span></button>
-                  @endif
-                @endfor
-              </form>
-            @else
-              –
+          <th scope="row">${name}</th>
+          <td data-label="Leader">@if(group.hasNonNull("leader"))${group.path("leader").asText()}@else@template.ui.badge(text = "none", tone = "bad")@endif</td>
+          <td data-label="Others">${Format.followers(group)}</td>
+          <td class="num wide-only">${group.path("term").asText()}</td>
+          <td class="num wide-only">${Format.count(group.path("committedIndex").asLong())}</td>
+          <td class="do">@template.ui.menu(about = "group " + name, content = @`
+            @if(!candidates.isEmpty() && frame.may(AdminOperation.GROUP_TRANSFER_LEADERSHIP))
+              @template.ui.dialog(frame = frame, label = "Transfer leadership", about = "of " + name, submit = "Transfer", action = "/groups/" + name + "/leader", content = @`
+                @template.ui.select(label = "New leader", name = "node", options = candidates)
+              `)
             @endif
-          </td>
+          `)</td>
         </tr>
-      @endfor
-    </tbody>
-  </table>
-</section>
-<section aria-labelledby="members">
-  <h2 id="members">Members</h2>
-  <table class="stack">
-    <thead><tr><th scope="col">Node</th>@for(JsonNode group : cluster.path("groups"))<th scope="col">${group.path("name").asText()}</th>@endfor</tr></thead>
-    <tbody>
-      @for(JsonNode node : cluster.path("nodes"))
-        <tr>
-          <th scope="row">${node.path("name").asText()}</th>
-          @for(JsonNode group : cluster.path("groups"))
-            <td data-label="${group.path("name").asText()}">${Format.member(group, node.path("name").asText())}</td>
-          @endfor
-        </tr>
-      @endfor
-    </tbody>
-  </table>
-  @if(mayChange)
-    <form class="card" method="post" action="/nodes/add">
-      <h3>Add a running node</h3>
-      <input type="hidden" name="form-token" value="${frame.formToken()}">
-      <label>Name <input name="name" required maxlength="64"></label>
-      <label>Host <input name="host" required maxlength="253"></label>
-      <label>Raft port <input name="raftPort" type="number" min="1" max="65535" required></label>
-      <label>Actor port <input name="actorPort" type="number" min="1" max="65535" required></label>
-      <button type="submit">Add</button>
-    </form>
-    @for(JsonNode node : cluster.path("nodes"))
-      <form class="card danger" method="post" action="/nodes/${node.path("name").asText()}/remove">
-        <h3>Remove ${node.path("name").asText()}</h3>
-        <p class="muted">The node hands over leadership, leaves every Raft group and shuts down. The removal is rejected if it would put the quorum at risk.</p>
-        <input type="hidden" name="form-token" value="${frame.formToken()}">
-        <input type="hidden" name="force" value="false">
-        <label class="check"><input type="checkbox" required> Remove ${node.path("name").asText()} from the cluster</label>
-        <button type="submit" class="danger">Remove</button>
-      </form>
-    @endfor
-  @else
-    <p class="muted">Adding or removing nodes requires the cluster admin role.</p>
-  @endif
-</section>
-<section aria-labelledby="certificates">
-  <h2 id="certificates">Certificates</h2>
-  <table class="stack">
-    <thead><tr><th scope="col">Node</th><th scope="col">Purpose</th><th scope="col">Expires</th><th scope="col" class="num">Time left</th></tr></thead>
-    <tbody>
-      @for(JsonNode node : cluster.path("nodes"))
-        @for(JsonNode certificate : node.path("certificates"))
-          <tr>
-            <th scope="row">${node.path("name").asText()}</th>
-            <td data-label="Purpose">${certificate.path("use").asText()}</td>
-            <td data-label="Expires">${certificate.path("notAfter").asText().replace("T", " ").replace("Z", " UTC")}</td>
-            <td class="num" data-label="Time left">${Format.until(certificate.path("notAfter").asText())}</td>
-          </tr>
-        @endfor
       @endfor
     </tbody>
   </table>

@@ -6,7 +6,7 @@
 @param String action
 @param String about = ""
 @param String style = "quiet"
-@param Map<String, String> fields = Map.of()
+@param Map<String, String> fields = java.util.Map.of()
 <form class="action" method="post" action="${action}">
   @template.ui.hidden(frame = frame, fields = fields)
   <button type="submit" class="${style}">${label}@if(!about.isEmpty())<span class="unseen"> ${about}</span>@endif</button>

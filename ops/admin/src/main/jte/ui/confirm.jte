@@ -9,7 +9,7 @@
 @param String loss
 @param String type = ""
 @param String cli = ""
-@param Map<String, String> fields = Map.of()
+@param Map<String, String> fields = java.util.Map.of()
 @param Content content = null
 @template.ui.dialog(frame = frame, label = label, about = about, action = action, title = label + " " + about + "?", cli = cli, danger = true, fields = fields, content = @`
   <p class="loss">${loss}</p>

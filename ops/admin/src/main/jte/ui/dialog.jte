@@ -12,7 +12,7 @@
 @param String style = "quiet"
 @param String cli = ""
 @param boolean danger = false
-@param Map<String, String> fields = Map.of()
+@param Map<String, String> fields = java.util.Map.of()
 @param Content content
 !{String id = ElementIds.next();}
 <button type="button" class="${style}${danger ? " danger" : ""}" command="show-modal" commandfor="${id}" aria-haspopup="dialog">${label}@if(!about.isEmpty())<span class="unseen"> ${about}</span>@endif</button>

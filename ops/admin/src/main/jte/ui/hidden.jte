@@ -2,7 +2,7 @@
 @import io.craton.hsm.ops.console.Frame
 @import java.util.Map
 @param Frame frame
-@param Map<String, String> fields = Map.of()
+@param Map<String, String> fields = java.util.Map.of()
 <input type="hidden" name="form-token" value="${frame.formToken()}">
 @for(Map.Entry<String, String> field : fields.entrySet())
   <input type="hidden" name="${field.getKey()}" value="${field.getValue()}">

@@ -168,6 +168,12 @@ public enum AdminOperation {
             "Change a log level of this node for a limited time"),
     MECHANISM_LIST(
             "mechanism.list", GET, "/api/v1/mechanisms", VIEW_STATUS, "List mechanisms with their usage and latency"),
+    TRAFFIC_SHOW(
+            "traffic.show",
+            GET,
+            "/api/v1/traffic",
+            VIEW_STATUS,
+            "Show the throughput, errors and latency of the last hours"),
     SELF_TEST_LIST(
             "self-test.list",
             GET,

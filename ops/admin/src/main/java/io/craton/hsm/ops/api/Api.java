@@ -1,9 +1,11 @@
 package io.craton.hsm.ops.api;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.admin.TrafficHistory;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.api.Route.Text;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,6 +18,16 @@ public final class Api {
 
     private Api() {}
 
+    /** The routes with an empty traffic history. */
+    public static List<Route<?, ?>> routes(
+            NodeConfiguration configuration,
+            NodeAccess node,
+            TokenSessions sessions,
+            Supplier<Text> metrics,
+            String version) {
+        return routes(configuration, node, sessions, metrics, version, new TrafficHistory(InstantSource.system()));
+    }
+
     /**
      * @param metrics supplies the metrics in Prometheus text format
      * @param version the program version
@@ -25,7 +37,8 @@ public final class Api {
             NodeAccess node,
             TokenSessions sessions,
             Supplier<Text> metrics,
-            String version) {
+            String version,
+            TrafficHistory traffic) {
         String cluster = configuration.cluster().name();
         boolean openMetrics =
                 configuration.admin().map(NodeConfiguration.Admin::openMetrics).orElse(false);
@@ -43,6 +56,7 @@ public final class Api {
                         new MembersResource(node).routes(),
                         new SelfTestResource(node).routes(),
                         new MechanismResource(node).routes(),
+                        new TrafficResource(traffic).routes(),
                         new ConfigurationResource(configuration).routes(),
                         new LogResource(configuration.node().name()).routes(),
                         new DiagnosticsResource(configuration, version).routes(),

@@ -9,7 +9,7 @@ import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.List;
 import java.util.Map;
 
-/** The cluster-wide pages: nodes, mechanisms and self-tests. Thread-safe. */
+/** The cluster-wide pages: nodes and self-tests. Thread-safe. */
 final class ClusterPages implements Area {
     private final RouteCaller api;
     private final PageWriter writer;
@@ -22,8 +22,15 @@ final class ClusterPages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page("/nodes", (request, _) -> nodes(request));
-        routes.page("/mechanisms", (request, _) -> mechanisms(request));
-        routes.page("/self-tests", (request, _) -> selfTests(request));
+        routes.page("/nodes/certificates", (request, _) -> certificates(request));
+        routes.page("/self-tests", this::selfTests);
+        routes.change(Change.of(
+                "/self-tests/run",
+                AdminOperation.SELF_TEST_RUN,
+                "/self-tests",
+                "The self-tests of this node have run again."));
+        routes.change(Change.of("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE, "/nodes", "Cluster upgraded."));
+        routes.form("/nodes/backup", (request, _) -> backup(request));
         routes.change(Change.of("/nodes/{node}/drain", AdminOperation.NODE_DRAIN, "/nodes", "Drain setting changed.")
                 .with(List.of("draining"), List.of("draining")));
         routes.change(Change.of(
@@ -35,7 +42,7 @@ final class ClusterPages implements Area {
         routes.change(Change.of("/nodes/add", AdminOperation.NODE_ADD, "/nodes", "")
                 .with(List.of("name", "host", "raftPort", "actorPort"), List.of("raftPort", "actorPort")));
         routes.change(Change.of("/nodes/{node}/remove", AdminOperation.NODE_REMOVE, "/nodes", "")
-                .with(List.of("force"), List.of("force")));
+                .withBody(form -> Map.of("force", form.text("force").equals("true"))));
     }
 
     Page nodes(SignedInRequest request) {
@@ -46,24 +53,43 @@ final class ClusterPages implements Area {
                 value -> writer.page("nodes.jte", frame, Map.of("cluster", value)));
     }
 
-    Page mechanisms(SignedInRequest request) {
-        Frame frame = writer.frame(request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS);
+    private Page certificates(SignedInRequest request) {
+        Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CERTIFICATES);
         return writer.answered(
-                get(request, AdminOperation.MECHANISM_LIST),
+                get(request, AdminOperation.CLUSTER_SHOW),
                 frame,
-                value -> writer.page("mechanisms.jte", frame, Map.of("mechanisms", value.path("mechanisms"))));
+                value -> writer.page("node-certificates.jte", frame, Map.of("cluster", value)));
     }
 
-    /** The rows come from the first reachable node, since all nodes run the same tests. */
-    Page selfTests(SignedInRequest request) {
+    private FormResult backup(SignedInRequest request) {
+        Reply reply =
+                api.ask(request.caller(), AdminOperation.BACKUP_CREATE, Map.of(), Map.of(), Change.json(Map.of()));
+        String done = reply.answer()
+                .map(backup -> "Backup written to " + backup.path("file").asText() + " on "
+                        + backup.path("node").asText() + ".")
+                .orElse("");
+        return FormResult.of(reply, done, "/nodes");
+    }
+
+    /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */
+    private Page selfTests(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.SELF_TESTS, "Self-tests", CommandLines.SELF_TESTS);
-        return writer.answered(
-                get(request, AdminOperation.SELF_TEST_LIST),
-                frame,
-                value -> writer.page(
-                        "self-tests.jte",
-                        frame,
-                        Map.of("report", value, "reference", firstReachable(value.path("nodes")))));
+        return writer.answered(get(request, AdminOperation.SELF_TEST_LIST), frame, value -> {
+            JsonNode backends = firstReachable(value.path("nodes")).path("backends");
+            JsonNode tests = Format.named(
+                            backends, parameters.queryParam("backend").orElse(""))
+                    .path("tests");
+            return writer.page(
+                    "self-tests.jte",
+                    frame,
+                    Map.of(
+                            "report",
+                            value,
+                            "backends",
+                            backends,
+                            "list",
+                            Listing.of("/self-tests", parameters, tests, Map.of(), "")));
+        });
     }
 
     private static JsonNode firstReachable(JsonNode nodes) {

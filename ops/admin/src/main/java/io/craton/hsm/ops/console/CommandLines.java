@@ -4,7 +4,9 @@ package io.craton.hsm.ops.console;
 final class CommandLines {
     static final String HELP = "craton-admin --help";
     static final String STATUS = "craton-admin status";
+    static final String ALERTS = "craton-admin alerts";
     static final String CLUSTER = "craton-admin cluster status";
+    static final String CERTIFICATES = "craton-admin cluster certificates";
     static final String TOKENS = "craton-admin token list";
     static final String MECHANISMS = "craton-admin mechanism list";
     static final String SELF_TESTS = "craton-admin fips status";

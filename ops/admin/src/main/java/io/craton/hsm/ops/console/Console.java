@@ -36,9 +36,9 @@ public final class Console implements AutoCloseable {
 
     private Console(SessionGate gate, Assets assets, RouteCaller api, NodeAccess node, String cluster) {
         this.assets = assets;
-        this.status = new LiveStatus(api, node);
+        this.status = new LiveStatus();
         this.writer = new PageWriter(node, cluster, assets);
-        this.dashboard = new DashboardPages(writer, status);
+        this.dashboard = new DashboardPages(api, writer);
         this.routes = Areas.routes(api, writer, dashboard);
         this.authenticator = new ConsoleAuthenticator(gate, node, api);
         this.signIn = new SignInSteps(gate, node, authenticator, new SignInPages(writer));

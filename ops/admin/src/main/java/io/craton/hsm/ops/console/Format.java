@@ -4,18 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Formats values for the templates. */
 public final class Format {
-    /** Size of a sparkline. */
-    public static final int WIDTH = 120;
-
-    public static final int HEIGHT = 28;
-
     private Format() {}
 
     public static String micros(double micros) {
@@ -91,16 +85,9 @@ public final class Format {
         return left.isNegative() ? "expired" : left.toDays() + " days";
     }
 
-    /** The points of a sparkline of {@link #WIDTH} by {@link #HEIGHT}, with the newest on the right. */
-    public static String line(List<Double> points) {
-        double max = points.stream().mapToDouble(Double::doubleValue).max().orElse(0);
-        double scale = max == 0 ? 0 : (HEIGHT - 4) / max;
-        double step = (double) WIDTH / Math.max(1, points.size() - 1);
-        StringBuilder line = new StringBuilder();
-        for (int i = 0; i < points.size(); i++) {
-            line.append(String.format(Locale.ROOT, "%.1f,%.1f ", i * step, HEIGHT - 2 - points.get(i) * scale));
-        }
-        return line.toString().strip();
+    /** Turns a phrase of the API into a sentence. */
+    public static String sentence(String words) {
+        return words.isEmpty() ? "" : Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
     }
 
     /** Turns {@code security-officer} into {@code security officer}. */
@@ -114,13 +101,22 @@ public final class Format {
                 .collect(Collectors.joining(", "));
     }
 
-    /** A node's role in a group. */
-    public static String member(JsonNode group, String node) {
-        JsonNode member = named(group.path("members"), node);
-        if (member.isMissingNode()) {
-            return "–";
-        }
-        return member.path("role").asText() + (member.path("leaves").asBoolean() ? ", leaving" : "");
+    /** The members of a Raft group other than its leader, with anything unusual about them. */
+    public static String followers(JsonNode group) {
+        String text = group.path("members")
+                .valueStream()
+                .filter(member -> !member.path("role").asText().equals("leader"))
+                .map(Format::follower)
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? "–" : text;
+    }
+
+    private static String follower(JsonNode member) {
+        long lag = member.path("lagEntries").asLong();
+        return member.path("name").asText()
+                + (member.path("role").asText().equals("learner") ? " (joining)" : "")
+                + (member.path("leaves").asBoolean() ? " (leaving)" : "")
+                + (lag > 0 ? " (" + count(lag) + " behind)" : "");
     }
 
     /** Truncates a long identifier; the prefix is enough to tell two apart. */
@@ -137,11 +133,6 @@ public final class Format {
                 ? object.path("label").asText()
                 : attribute.path("value").asText();
         return value.isEmpty() ? "–" : value;
-    }
-
-    /** A mechanism's usage statistics for one operation, or a missing node. */
-    public static JsonNode use(JsonNode mechanism, String operation) {
-        return entry(mechanism.path("uses"), "operation", operation);
     }
 
     /** The list entry with this name, or a missing node. */

@@ -35,6 +35,8 @@ public record Frame(
     public enum Section {
         DASHBOARD("", "/", "Dashboard", 'd', AdminOperation.CLUSTER_SHOW),
 
+        ALERTS("", "/alerts", "Alerts", 'l', AdminOperation.ALERT_LIST),
+
         OBJECTS("Keys and access", "/objects", "Keys", 'k', AdminOperation.OBJECT_LIST),
 
         APPLICATIONS("Keys and access", "/applications", "Applications", 'a', AdminOperation.CLUSTER_SHOW),

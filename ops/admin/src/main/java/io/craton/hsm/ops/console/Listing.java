@@ -12,9 +12,11 @@ import java.util.Map;
  * leading minus for descending order; {@code page} starts at 1.
  *
  * @param query the query parameters to keep in links, without {@code page}
+ * @param size the number of rows on a full page
  * @param total the number of rows on all pages
  */
-public record Listing<T>(String path, Map<String, String> query, String sort, List<T> rows, int page, int total) {
+public record Listing<T>(
+        String path, Map<String, String> query, String sort, List<T> rows, int page, int size, int total) {
     /** As many rows as fit three screens of a phone. */
     public static final int PAGE_SIZE = 20;
 
@@ -24,6 +26,17 @@ public record Listing<T>(String path, Map<String, String> query, String sort, Li
      */
     static <T> Listing<T> of(
             String path, PageRequest request, Iterable<T> all, Map<String, Comparator<T>> columns, String defaultSort) {
+        return of(path, request, all, columns, defaultSort, PAGE_SIZE);
+    }
+
+    /** A list of rows that need more room than usual. */
+    static <T> Listing<T> of(
+            String path,
+            PageRequest request,
+            Iterable<T> all,
+            Map<String, Comparator<T>> columns,
+            String defaultSort,
+            int size) {
         String sort = request.queryParam("sort")
                 .filter(asked -> columns.containsKey(column(asked)))
                 .orElse(defaultSort);
@@ -37,11 +50,11 @@ public record Listing<T>(String path, Map<String, String> query, String sort, Li
                 .filter(text -> text.matches("\\d{1,6}"))
                 .map(Integer::parseInt)
                 .orElse(1);
-        int page = Math.clamp(asked, 1, pages(rows.size()));
+        int page = Math.clamp(asked, 1, pages(rows.size(), size));
         Map<String, String> query = new HashMap<>(request.query());
         query.remove("page");
-        List<T> shown = rows.subList((page - 1) * PAGE_SIZE, Math.min(rows.size(), page * PAGE_SIZE));
-        return new Listing<>(path, Map.copyOf(query), sort, List.copyOf(shown), page, rows.size());
+        List<T> shown = rows.subList((page - 1) * size, Math.min(rows.size(), page * size));
+        return new Listing<>(path, Map.copyOf(query), sort, List.copyOf(shown), page, size, rows.size());
     }
 
     /** Orders by a text field, ignoring case. */
@@ -57,8 +70,8 @@ public record Listing<T>(String path, Map<String, String> query, String sort, Li
         return sort.startsWith("-") ? sort.substring(1) : sort;
     }
 
-    private static int pages(int total) {
-        return Math.max(1, Math.ceilDiv(total, PAGE_SIZE));
+    private static int pages(int total, int size) {
+        return Math.max(1, Math.ceilDiv(total, size));
     }
 
     /** The value of a query parameter; empty if it is absent. */
@@ -83,12 +96,12 @@ public record Listing<T>(String path, Map<String, String> query, String sort, Li
 
     /** The URL of the next page; empty on the last page. */
     public String next() {
-        return page < pages(total) ? Query.with(path, query, "page", Integer.toString(page + 1)) : "";
+        return page < pages(total, size) ? Query.with(path, query, "page", Integer.toString(page + 1)) : "";
     }
 
     /** For example "21–40 of 57". */
     public String range() {
-        int before = (page - 1) * PAGE_SIZE;
+        int before = (page - 1) * size;
         return (before + 1) + "–" + (before + rows.size()) + " of " + Format.count(total);
     }
 }

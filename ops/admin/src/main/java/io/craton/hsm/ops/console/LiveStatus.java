@@ -1,21 +1,12 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.NodeAccess;
-import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.javalin.http.Context;
 import jakarta.servlet.ServletOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -24,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pushes the cluster status to browsers as server-sent events, with one virtual thread per browser. The status is read
- * from the API with the permissions of the viewing operator. Thread-safe.
+ * Pushes the cluster status to browsers as server-sent events, with one virtual thread per browser.
+ * Thread-safe.
  */
 final class LiveStatus implements AutoCloseable {
     /** Maximum number of concurrent streams. */
@@ -34,44 +25,8 @@ final class LiveStatus implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveStatus.class);
     private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(1);
 
-    /** The interval at which a node polls the other nodes for their status. */
-    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(2);
-
-    private final RouteCaller api;
-    private final RateHistory history = new RateHistory();
     private final Semaphore streams = new Semaphore(MAX_STREAMS);
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final ScheduledExecutorService sampling = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("craton-console-rates").factory());
-
-    LiveStatus(RouteCaller api, NodeAccess node) {
-        this.api = api;
-        long every = SAMPLE_INTERVAL.toMillis();
-        var _ = sampling.scheduleWithFixedDelay(() -> sample(node), 0, every, TimeUnit.MILLISECONDS);
-    }
-
-    private void sample(NodeAccess node) {
-        try {
-            node.admin().ifPresent(admin -> history.add(admin.lastKnown(), System.nanoTime()));
-        } catch (RuntimeException e) {
-            LOG.warn("failed to sample operation rates: {}", e.toString());
-        }
-    }
-
-    /** The cluster status, or the reason why it is unavailable. */
-    record Now(Reply cluster, Optional<JsonNode> sealed, List<OperationRate> uses) {}
-
-    Now now(RouteCaller.Caller caller) {
-        return new Now(
-                api.get(caller, AdminOperation.CLUSTER_SHOW, Map.of(), Map.of()),
-                api.get(caller, AdminOperation.HEALTH_SEALED, Map.of(), Map.of())
-                        .answer(),
-                history.live());
-    }
-
-    List<OperationRate> uses() {
-        return history.live();
-    }
 
     /**
      * Sends the status to one browser every second, until it disconnects, {@code authenticate} returns empty, or the
@@ -79,7 +34,8 @@ final class LiveStatus implements AutoCloseable {
      *
      * @param render renders the part of the page that is replaced
      */
-    void stream(Context context, Supplier<Optional<SignedInRequest>> authenticate, Function<Now, String> render)
+    void stream(
+            Context context, Supplier<Optional<SignedInRequest>> authenticate, Function<SignedInRequest, String> render)
             throws IOException {
         if (!streams.tryAcquire()) {
             context.status(503).contentType("text/plain").result("Too many dashboards are open on this node.");
@@ -90,7 +46,7 @@ final class LiveStatus implements AutoCloseable {
             ServletOutputStream out = context.res().getOutputStream();
             Optional<SignedInRequest> request = authenticate.get();
             while (request.isPresent() && !ended()) {
-                send(out, "status", render.apply(now(request.get().caller())));
+                send(out, "status", render.apply(request.get()));
                 if (closing.await(UPDATE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                     return;
                 }
@@ -122,6 +78,5 @@ final class LiveStatus implements AutoCloseable {
     @Override
     public void close() {
         closing.countDown();
-        sampling.shutdownNow();
     }
 }

@@ -9,6 +9,7 @@ import io.craton.hsm.ops.console.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Renders API responses with the templates. Thread-safe. */
@@ -35,6 +36,21 @@ final class PageWriter {
                 request.operator(),
                 request.session().formToken(),
                 request.session().takeNotice(),
+                request.times(),
+                assets);
+    }
+
+    /** The frame for a fragment, which leaves the notice for the next whole page. */
+    Frame fragment(SignedInRequest request, Section section) {
+        return new Frame(
+                section,
+                "",
+                "",
+                cluster,
+                node.self().node(),
+                request.operator(),
+                request.session().formToken(),
+                Optional.empty(),
                 request.times(),
                 assets);
     }

@@ -236,30 +236,39 @@ on("change", "#shortcuts-on", (box) => localStorage.setItem("no-shortcuts", box.
 
 // Dashboard
 
-const live = document.getElementById("live");
+/** Runs a replacement of the content of a region, and keeps the keyboard focus on the link at the same position. */
+function keepingFocus(region, replace) {
+  const position = visible(region, "a").indexOf(document.activeElement);
+  replace();
+  visible(region, "a")[position]?.focus({ preventScroll: true });
+}
+
+on("htmx:beforeSwap", "#trends", (trends, event) => {
+  if (!event.detail.shouldSwap) return;
+  event.detail.shouldSwap = false;
+  keepingFocus(trends, () => (trends.innerHTML = event.detail.serverResponse));
+});
+
+const live = byId("live");
 if (live) {
-  const announcement = document.getElementById("said");
-  const lost = document.getElementById("stream");
   const source = new EventSource("/events");
-  let summary = live.querySelector("[data-words]")?.dataset.words;
+  const summary = () => live.querySelector("[data-words]")?.dataset.words;
+  let shown = "";
   source.addEventListener("status", (event) => {
-    live.innerHTML = event.data;
     live.classList.remove("old");
-    lost.hidden = true;
-    const current = live.querySelector("[data-words]")?.dataset.words;
+    byId("stream").hidden = true;
+    // Updating would discard text that the operator is selecting.
+    if (event.data === shown || (!getSelection().isCollapsed && live.contains(getSelection().anchorNode))) return;
+    const before = summary();
+    keepingFocus(live, () => (live.innerHTML = shown = event.data));
     // Screen readers announce only changes, not every update.
-    if (current !== summary) {
-      announcement.textContent = current;
-      summary = current;
-    }
+    if (summary() !== before) say(summary());
   });
   source.addEventListener("over", () => location.assign("/sign-in"));
   source.addEventListener("error", () => {
-    lost.hidden = false;
+    byId("stream").hidden = false;
     live.classList.add("old");
     // The browser reconnects automatically, unless the node replied "not signed in".
-    if (source.readyState === EventSource.CLOSED) {
-      setTimeout(() => location.reload(), 5000);
-    }
+    if (source.readyState === EventSource.CLOSED) setTimeout(() => location.reload(), 5000);
   });
 }

@@ -44,7 +44,6 @@ class CommandLinesTest {
     Path directory;
 
     private TokenSessions sessions;
-    private LiveStatus status;
     private Routes routes;
     private PageWriter writer;
 
@@ -60,14 +59,12 @@ class CommandLinesTest {
                         () -> new Route.Text("text/plain", ""),
                         "test"),
                 new MemoryTrail().operators());
-        status = new LiveStatus(api, away);
         writer = new PageWriter(away, "test", Assets.load());
-        routes = Areas.routes(api, writer, new DashboardPages(writer, status));
+        routes = Areas.routes(api, writer, new DashboardPages(api, writer));
     }
 
     @AfterEach
     void close() {
-        status.close();
         sessions.close();
     }
 

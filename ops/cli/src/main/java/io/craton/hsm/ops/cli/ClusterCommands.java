@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             ClusterCommands.Status.class,
             ClusterCommands.Certificates.class,
+            TrafficCommand.class,
             ClusterCommands.Transfer.class,
             ClusterCommands.Drain.class,
             ClusterCommands.Upgrade.class,

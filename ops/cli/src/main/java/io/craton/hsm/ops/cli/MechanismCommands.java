@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The {@code mechanism} commands. */
 @Command(
@@ -16,6 +18,9 @@ final class MechanismCommands {
 
     @Command(name = "list")
     static final class List extends OperationCommand {
+        @Option(names = "--in-use", description = "Show only mechanisms that were used since the nodes started.")
+        private boolean inUse;
+
         List() {
             super(AdminOperation.MECHANISM_LIST);
         }
@@ -23,6 +28,9 @@ final class MechanismCommands {
         @Override
         public Integer call() throws CliException {
             JsonNode found = request();
+            if (inUse && found.path("mechanisms") instanceof ArrayNode all) {
+                all.removeIf(mechanism -> mechanism.path("uses").isEmpty());
+            }
             print(found, () -> table(found));
             return ExitCode.OK;
         }
@@ -50,7 +58,7 @@ final class MechanismCommands {
             return table.toString();
         }
 
-        private static String micros(JsonNode micros) {
+        static String micros(JsonNode micros) {
             return micros.asDouble() <= 0 ? "" : String.format(Locale.ROOT, "%.0f", micros.asDouble());
         }
     }

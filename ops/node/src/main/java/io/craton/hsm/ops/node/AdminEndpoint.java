@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.admin.TrafficRecorder;
 import io.craton.hsm.ops.api.Api;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.api.Route;
@@ -36,6 +38,7 @@ final class AdminEndpoint implements AutoCloseable {
     private final Optional<ApiListener> health;
     private final TokenSessions sessions;
     private final PrometheusExporter metrics;
+    private final TrafficRecorder traffic;
     private final Optional<Console> console;
     private final Optional<JmxEndpoint> jmx;
     private final Optional<GrpcListener> grpc;
@@ -45,6 +48,7 @@ final class AdminEndpoint implements AutoCloseable {
             Optional<ApiListener> health,
             TokenSessions sessions,
             PrometheusExporter metrics,
+            TrafficRecorder traffic,
             Optional<Console> console,
             Optional<JmxEndpoint> jmx,
             Optional<GrpcListener> grpc) {
@@ -52,6 +56,7 @@ final class AdminEndpoint implements AutoCloseable {
         this.health = health;
         this.sessions = sessions;
         this.metrics = metrics;
+        this.traffic = traffic;
         this.console = console;
         this.jmx = jmx;
         this.grpc = grpc;
@@ -72,8 +77,11 @@ final class AdminEndpoint implements AutoCloseable {
                     Clock.systemUTC());
             TokenSessions sessions = started.add(new TokenSessions(node));
             PrometheusExporter metrics = started.add(new PrometheusExporter(readings));
-            List<Route<?, ?>> routes =
-                    Api.routes(configuration, node, sessions, metrics::scrape, ProgramVersion.number());
+            TrafficRecorder traffic = started.add(TrafficRecorder.start(
+                    configuration.node().dataDirectory(),
+                    () -> node.admin().map(AdminService::lastKnown).orElse(List.of())));
+            List<Route<?, ?>> routes = Api.routes(
+                    configuration, node, sessions, metrics::scrape, ProgramVersion.number(), traffic.history());
             ApiListener listener = started.add(
                     ApiListener.start("admin", listenOn(admin.host(), admin.port(), tls), gate, trail, routes));
             Optional<ApiListener> health = Optional.empty();
@@ -106,7 +114,7 @@ final class AdminEndpoint implements AutoCloseable {
             }
             Optional<GrpcListener> grpc = grpc(configuration, tls, gate, trail, node, routes);
             started.keep();
-            return new AdminEndpoint(listener, health, sessions, metrics, console, jmx, grpc);
+            return new AdminEndpoint(listener, health, sessions, metrics, traffic, console, jmx, grpc);
         } catch (IllegalArgumentException | TlsFilesException e) {
             throw new NodeStartException("admin.operators: " + e.getMessage(), e);
         } catch (IOException e) {
@@ -150,5 +158,6 @@ final class AdminEndpoint implements AutoCloseable {
         listener.close();
         sessions.close();
         metrics.close();
+        traffic.close();
     }
 }

@@ -148,7 +148,7 @@ class KilledNodeIT {
     void theConsoleShowsItWithinSeconds() {
         ConsoleBrowser.seen(dashboard.locator("[data-node=" + VICTIM + "]").getByText("unreachable"));
         ConsoleBrowser.seen(dashboard.locator("#tolerance").getByText("No further node may fail."));
-        ConsoleBrowser.seen(dashboard.locator(".alarms").getByText(VICTIM));
+        ConsoleBrowser.seen(dashboard.locator(".alerts").getByText(VICTIM));
     }
 
     @Test
@@ -237,7 +237,7 @@ class KilledNodeIT {
         assertThat(cluster.pid(VICTIM)).isPositive().isNotEqualTo(pid);
         await().atMost(SOON).untilAsserted(() -> assertThat(cluster.status()).allMatch(NodeReport::serving));
         ConsoleBrowser.seen(dashboard.getByText("One more node may fail."));
-        ConsoleBrowser.seen(dashboard.getByText("No active alarms."));
+        ConsoleBrowser.seen(dashboard.getByText("No active alerts."));
     }
 
     @Test
