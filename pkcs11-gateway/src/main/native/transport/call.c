@@ -319,6 +319,16 @@ static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) 
     return attempt->effort == CH_ONCE ? LOST : AGAIN;
 }
 
+_Static_assert(CH_MAX_KNOWN <= 64, "each gateway has one bit");
+
+static bool is_prohibited_everywhere(struct ch_library *library) {
+    unsigned refusing = 0;
+    for (unsigned long long bits = atomic_load(&library->gateways.prohibited); bits != 0; bits &= bits - 1) {
+        refusing++;
+    }
+    return refusing >= ch_gateways_count(library);
+}
+
 /*
  * Decides whether to retry an unanswered call, and backs off if necessary. Returns CKR_OK to retry, or the call's final
  * error.
@@ -340,6 +350,10 @@ static CK_RV prepare_retry(struct ch_attempt *attempt, enum verdict verdict) {
         return CKR_DEVICE_ERROR;
     }
     bool none_reached = attempt->unreachable >= ch_gateways_count(library);
+    if (none_reached && is_prohibited_everywhere(library)) {
+        ch_log(&library->config, "the cluster does not admit this application: it is not registered, or revoked");
+        return CKR_DEVICE_ERROR;
+    }
     uint64_t next = ch_now() + (verdict == AGAIN ? 0 : attempt->pause);
     if (next + (none_reached ? attempt->cutoff : 0) >= attempt->deadline) {
         ch_log(&library->config, "no gateway answered in time");

@@ -222,7 +222,14 @@ struct ch_connection *ch_connection_take(struct ch_library *library, uint64_t de
     *fresh = true;
     connection->route = atomic_load(&library->gateways.route);
     unsigned node = ch_gateway_of(connection->route);
-    if (!connect_node(library, connection, node)) {
+    connection->is_prohibited = false;
+    bool connected = connect_node(library, connection, node);
+    if (connection->is_prohibited) {
+        (void)atomic_fetch_or(&library->gateways.prohibited, 1ULL << node);
+    } else {
+        (void)atomic_fetch_and(&library->gateways.prohibited, ~(1ULL << node));
+    }
+    if (!connected) {
         atomic_store(&old->state, CH_IDLE);
         atomic_store(&connection->state, CH_EMPTY); /* may be the same entry as old */
         ch_gateway_failed(library, node, "cannot be reached");

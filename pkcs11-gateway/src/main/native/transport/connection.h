@@ -33,6 +33,7 @@ struct ch_connection {
     unsigned failures; /* the node's failure count when the connection was opened */
     uint64_t presence;   /* from the handshake; 0 if the gateway does not know receipts */
     uint64_t generation; /* see receipts.h; 0 before the first request */
+    bool is_prohibited;  /* the handshake was refused because the cluster does not admit the application */
     uint32_t timeout_ms;
     uint32_t spin_limit_us; /* 0 for a remote gateway, which never answers in time */
     struct ch_spin spin;

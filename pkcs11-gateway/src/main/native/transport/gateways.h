@@ -32,6 +32,8 @@ struct ch_gateways {
     atomic_ullong route;
     /* Failure count per gateway. Connections opened before a failure are not reused. */
     atomic_uint failures[CH_MAX_KNOWN];
+    /* Bit n is set if gateway n refused this application at the last attempt to connect. */
+    atomic_ullong prohibited;
     atomic_bool warned;
 };
 

@@ -27,6 +27,7 @@ public final class PermissionTable {
             Map.entry(Permission.MAKE_BACKUP, EnumSet.of(OPERATOR, CLUSTER_ADMIN)),
             Map.entry(Permission.CHANGE_CLUSTER_KEY, EnumSet.of(SECURITY_OFFICER)),
             Map.entry(Permission.MANAGE_TOKENS, EnumSet.of(SECURITY_OFFICER)),
+            Map.entry(Permission.MANAGE_APPLICATIONS, EnumSet.of(SECURITY_OFFICER)),
             Map.entry(Permission.MANAGE_OBJECTS, EnumSet.of(CRYPTO_OFFICER)),
             Map.entry(Permission.MANAGE_OPERATORS, EnumSet.of(SECURITY_OFFICER)),
             Map.entry(Permission.APPROVE_REQUESTS, EnumSet.of(APPROVER)),

@@ -59,6 +59,7 @@ final class PermissionTableTest {
                 .doesNotContain(
                         Permission.MANAGE_OBJECTS,
                         Permission.MANAGE_TOKENS,
+                        Permission.MANAGE_APPLICATIONS,
                         Permission.MANAGE_OPERATORS,
                         Permission.CHANGE_CLUSTER_KEY,
                         Permission.APPROVE_REQUESTS);

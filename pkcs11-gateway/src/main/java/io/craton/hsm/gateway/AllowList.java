@@ -1,54 +1,145 @@
 package io.craton.hsm.gateway;
 
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.gateway.request.SlotSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Decides who may use a gateway. Remote applications must be listed. Any local process that can open the socket sees
- * every slot, unless an entry names users or groups; then only those are admitted. The first matching entry applies.
+ * Decides which application a client belongs to. A subject counts before a common name, and a user before a group, except
+ * that imported applications keep the order of their file. A wildcard counts last, and never admits a blocked credential
+ * or a certificate with the name of an application. Immutable.
  */
-public record AllowList(List<Application> applications) {
-    public static final AllowList EMPTY = new AllowList(List.of());
+public final class AllowList {
+    /** An {@link Admission} or a {@link Rejection}. */
+    sealed interface Verdict permits Admission, Rejection {}
 
-    /** An admitted peer and the slots that it may see. */
-    record Admission(Peer peer, SlotSet slots) {}
+    /**
+     * @param application the one that the client belonged to
+     * @param reason for the log
+     */
+    record Rejection(Optional<String> application, String reason) implements Verdict {}
 
-    public AllowList {
-        applications = List.copyOf(applications);
-    }
+    /** @param isBlocked whether the application no longer has the credential */
+    private record Entry(Credential credential, RegisteredApplication application, boolean isBlocked) {}
 
-    /** Whether this list decides which local processes are admitted. Otherwise the mode of the socket does. */
-    boolean namesLocalUsers() {
-        return applications.stream().anyMatch(Application::isLocal);
-    }
+    private static final Rejection UNKNOWN =
+            new Rejection(Optional.empty(), "no registered application has this credential");
 
-    Optional<Admission> admit(LocalUser user) {
-        if (!namesLocalUsers()) {
-            return Optional.of(new Admission(new Peer.LocalUser(user.uid()), SlotSet.ALL));
+    private final Map<Credential, Entry> entries = new HashMap<>();
+
+    /** The entries of Unix users and groups, in the order in which they are tried. */
+    private final List<Entry> local = new ArrayList<>();
+
+    private final Set<String> names = new HashSet<>();
+
+    public AllowList(List<RegisteredApplication> applications) {
+        List<Entry> all = new ArrayList<>();
+        for (RegisteredApplication application : applications) {
+            names.add(application.name());
+            application.credentials().forEach(it -> all.add(new Entry(it, application, false)));
+            application.blocked().forEach(it -> all.add(new Entry(it, application, true)));
         }
-        return applications.stream()
-                .filter(application -> application.matches(user))
-                .findFirst()
-                .map(application -> new Admission(
-                        new Peer.Named(application.name(), "user " + Integer.toUnsignedString(user.uid())),
-                        application.slots()));
+        all.forEach(entry -> entries.put(entry.credential(), entry));
+        all.stream().filter(AllowList::isTriedFirst).forEach(local::add);
+        all.stream()
+                .filter(entry -> isLocal(entry.credential()) && !isTriedFirst(entry))
+                .forEach(local::add);
+    }
+
+    private static boolean isTriedFirst(Entry entry) {
+        return entry.credential() instanceof Credential.UnixUser
+                && !entry.application().isImported();
+    }
+
+    private static boolean isLocal(Credential credential) {
+        return credential instanceof Credential.UnixUser || credential instanceof Credential.UnixGroup;
+    }
+
+    /** Whether an application has a Unix user or group, so that every user must be able to open the socket. */
+    boolean namesLocalUsers() {
+        return local.stream().anyMatch(entry -> !entry.isBlocked());
+    }
+
+    /** May look up the groups of a local user in the system's database. */
+    Verdict admit(ClientIdentity client) {
+        return switch (client) {
+            case ClientIdentity.Local it -> admitLocal(it);
+            case ClientIdentity.Remote it -> admitRemote(it);
+        };
+    }
+
+    private Verdict admitLocal(ClientIdentity.Local client) {
+        LocalUser user = client.user();
+        Optional<Verdict> named = decide(
+                local.stream().filter(entry -> matches(entry.credential(), user)), "user " + user.name(), SlotSet.ALL);
+        return named.or(() -> wildcard(new Credential.AnyLocalUser())
+                        .filter(_ -> client.isOwnUser())
+                        .map(it -> admission(new Peer.LocalUser(user.uid(), it.generation()), it, SlotSet.ALL)))
+                .orElse(UNKNOWN);
+    }
+
+    private Verdict admitRemote(ClientIdentity.Remote client) {
+        String name = client.commonName();
+        Optional<Verdict> named = decide(
+                Stream.of(new Credential.Subject(client.subject()), new Credential.CommonName(name))
+                        .flatMap(credential -> Stream.ofNullable(entries.get(credential))),
+                client.address(),
+                client.issued());
+        return named.or(() -> wildcard(new Credential.AnyCertificate())
+                        .filter(_ -> !names.contains(name))
+                        .map(it -> admission(
+                                new Peer.Named(name, client.address(), it.generation()), it, client.issued())))
+                .orElse(UNKNOWN);
     }
 
     /**
-     * @param name the common name of a verified certificate
-     * @param address the client's address
+     * The first match decides, also if its application is revoked. A credential that was only removed from its
+     * application gives way to a later match. Empty if nothing matches.
      */
-    Optional<Admission> admit(String name, String address) {
-        return entry(name)
-                .or(() -> entry(Application.ANY))
-                .map(application -> new Admission(new Peer.Named(name, address), application.slots()));
+    private static Optional<Verdict> decide(Stream<Entry> matches, String origin, SlotSet issued) {
+        Optional<Verdict> removed = Optional.empty();
+        for (Entry entry : (Iterable<Entry>) matches::iterator) {
+            RegisteredApplication application = entry.application();
+            if (application.revoked()) {
+                return Optional.of(new Rejection(
+                        Optional.of(application.name()), "the application " + application.name() + " is revoked"));
+            }
+            if (!entry.isBlocked()) {
+                // The grants of an application that an operator has created are its only restriction.
+                return Optional.of(admission(
+                        new Peer.Named(application.name(), origin, application.generation()),
+                        application,
+                        application.isImported() ? issued : SlotSet.ALL));
+            }
+            removed = Optional.of(new Rejection(
+                    Optional.of(application.name()),
+                    "its credential was removed from the application " + application.name()));
+        }
+        return removed;
     }
 
-    private Optional<Application> entry(String name) {
-        return applications.stream()
-                .filter(application -> application.name().equals(name))
-                .findFirst();
+    private Optional<RegisteredApplication> wildcard(Credential credential) {
+        return Optional.ofNullable(entries.get(credential))
+                .filter(entry -> !entry.isBlocked())
+                .map(Entry::application);
+    }
+
+    private static Verdict admission(Peer peer, RegisteredApplication application, SlotSet issued) {
+        return new Admission(peer, application.policy(), issued, application.limits());
+    }
+
+    private static boolean matches(Credential credential, LocalUser user) {
+        return credential instanceof Credential.UnixUser(String name)
+                ? name.equals(user.name()) || name.equals(Integer.toUnsignedString(user.uid()))
+                : credential instanceof Credential.UnixGroup(String group) && user.isIn(group);
     }
 }

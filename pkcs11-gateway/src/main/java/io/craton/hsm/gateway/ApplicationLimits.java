@@ -1,10 +1,11 @@
 package io.craton.hsm.gateway;
 
+import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.gateway.wire.Wire;
 
 /**
- * Limits that stop one application from exhausting a node. All processes of a configured application count together. If
- * none is configured, all processes of a local user do.
+ * Limits that stop one application from exhausting a node. All processes of an application count together. Under a
+ * wildcard, those of one local user or common name do.
  *
  * @param connections Unix socket and TLS connections combined; further ones are sent to another node
  * @param sessions sessions on this node; further ones get CKR_SESSION_COUNT
@@ -23,5 +24,17 @@ public record ApplicationLimits(int connections, int sessions, int requestBytes)
             throw new IllegalArgumentException("invalid per-application limits: connections " + connections
                     + ", sessions " + sessions + ", request bytes " + requestBytes);
         }
+    }
+
+    /** These limits, except where an application has its own. */
+    ApplicationLimits overriddenBy(ResourceLimits own) {
+        return new ApplicationLimits(
+                orElse(own.connections(), connections),
+                orElse(own.sessions(), sessions),
+                orElse(own.requestMegabytes() * 1024 * 1024, requestBytes));
+    }
+
+    private static int orElse(int own, int ofNode) {
+        return own == ResourceLimits.NODE_DEFAULT ? ofNode : own;
     }
 }

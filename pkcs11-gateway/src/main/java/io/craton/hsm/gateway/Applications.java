@@ -31,6 +31,10 @@ final class Applications {
 
     private static final class Presence {
         final Peer owner;
+
+        /** Of the latest connection. It differs from the owner if the process has given up root. */
+        Holder holder;
+
         int connections;
 
         /** Changes when the application connects after a time without any connection. */
@@ -45,8 +49,9 @@ final class Applications {
         /** The application sent a goodbye, so its end has already been reported. */
         boolean saidGoodbye;
 
-        Presence(Peer owner) {
-            this.owner = owner;
+        Presence(Holder holder) {
+            this.owner = holder.owner();
+            this.holder = holder;
         }
     }
 
@@ -66,11 +71,14 @@ final class Applications {
      * @return the number of the application's presence, which is never 0. As long as it stays the same, this node has
      *     kept the application's sessions, so the client need not present its receipts again
      */
-    synchronized long connected(ApplicationId application, Peer owner, BooleanSupplier mayRun) {
-        Presence presence = present.computeIfAbsent(application, id -> new Presence(owner));
+    synchronized long connected(
+            ApplicationId application, Peer owner, ClientIdentity identity, BooleanSupplier mayRun) {
+        Holder holder = new Holder(identity, owner);
+        Presence presence = present.computeIfAbsent(application, id -> new Presence(holder));
         if (presence.connections++ == 0) {
             presence.number = ++presences;
         }
+        presence.holder = holder;
         presence.mayRun = mayRun;
         return presence.number;
     }
@@ -80,7 +88,20 @@ final class Applications {
         Presence presence = present.get(application);
         if (presence != null) {
             presence.saidGoodbye = true;
+            if (presence.connections == 0) {
+                present.remove(application);
+            }
         }
+    }
+
+    /** The proof and the owner of some processes. */
+    record Holder(ClientIdentity identity, Peer owner) {}
+
+    /** All processes, also those without a connection. */
+    synchronized Map<Holder, List<ApplicationId>> byHolder() {
+        return present.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        entry -> entry.getValue().holder, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
     }
 
     /** Returns whether this was the last connection of an application that has said goodbye. */

@@ -1,21 +1,20 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.gateway.AllowList.Admission;
-import io.craton.hsm.gateway.request.SlotSet;
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A connected client that has not been identified yet. */
 sealed interface ClientConnection {
     /** The blocking channel to the client. */
     ByteChannel channel();
 
-    /** Identifies the client, or returns empty if it is not admitted. Call after its first frame has arrived. */
-    Optional<Admission> admission() throws IOException;
+    /** Identifies the client. Call after its first frame has arrived. */
+    ClientIdentity identity() throws IOException;
 
     /** Whether the client's process may still be running after its connections have closed. */
     boolean mayRun(long process);
@@ -29,11 +28,16 @@ sealed interface ClientConnection {
     /** The client's identity and location, for the log. */
     String description() throws IOException;
 
-    /** A process on the node's machine, over the Unix socket. */
-    record Local(SocketChannel channel, AllowList allowed) implements ClientConnection {
+    /**
+     * A process on the node's machine, over the Unix socket.
+     *
+     * @param isOwnUser whether a process of a user could open the socket with mode 0660
+     */
+    record Local(SocketChannel channel, Predicate<LocalUser> isOwnUser) implements ClientConnection {
         @Override
-        public Optional<Admission> admission() throws IOException {
-            return allowed.admit(LocalUser.of(channel));
+        public ClientIdentity identity() throws IOException {
+            LocalUser user = LocalUser.of(channel);
+            return new ClientIdentity.Local(user, isOwnUser.test(user));
         }
 
         @Override
@@ -61,14 +65,15 @@ sealed interface ClientConnection {
     }
 
     /** A remote application, authenticated by its TLS certificate. */
-    record Remote(TlsChannel channel, AllowList allowed) implements ClientConnection {
+    record Remote(TlsChannel channel) implements ClientConnection {
         @Override
-        public Optional<Admission> admission() throws IOException {
+        public ClientIdentity identity() throws IOException {
             X509Certificate certificate = channel.peerCertificate();
-            SlotSet issued = IssuedSlots.of(certificate);
-            return allowed.admit(CommonName.of(certificate), channel.address())
-                    .map(admission ->
-                            new Admission(admission.peer(), admission.slots().and(issued)));
+            return new ClientIdentity.Remote(
+                    certificate.getSubjectX500Principal().getName(),
+                    CommonName.of(certificate),
+                    IssuedSlots.of(certificate),
+                    channel.address());
         }
 
         /** Proxies and firewalls close the connections of processes that are still running. */

@@ -6,10 +6,8 @@ import io.craton.hsm.actors.StageClock;
 import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.object.rules.KeyRule;
-import io.craton.hsm.gateway.AllowList.Admission;
 import io.craton.hsm.gateway.request.RequestContent;
 import io.craton.hsm.gateway.request.RequestDispatcher;
-import io.craton.hsm.gateway.request.SlotSet;
 import io.craton.hsm.gateway.request.WireResult;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Frames;
@@ -25,7 +23,9 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -56,12 +56,12 @@ final class Connection implements Runnable {
     private final Progress progress = new Progress();
     private final WireReader in = new WireReader();
     private WireWriter out = new WireWriter();
-    private @Nullable ApplicationId application;
+    private volatile @Nullable ApplicationId application;
 
     private Caller caller = Caller.NODE;
 
     /** Set once the application is admitted. */
-    private @Nullable Quota quota;
+    private @Nullable AdmittedClient admitted;
 
     /** Set after the handshake. */
     private @Nullable RequestDispatcher dispatcher;
@@ -106,8 +106,8 @@ final class Connection implements Runnable {
             service.counters().connectionsFailed.increment();
             LOG.error("a connection failed", e);
         } finally {
-            if (quota != null) {
-                service.quotas().disconnect(quota);
+            if (admitted != null) {
+                service.quotas().disconnect(admitted.quota());
             }
             service.left(this, application);
         }
@@ -164,29 +164,61 @@ final class Connection implements Runnable {
     }
 
     private HandshakeHandler.Result handshake(Request.Handshake handshake, FrameReader frames) throws IOException {
-        Optional<Admission> admission = client.admission();
-        if (admission.isEmpty()) {
-            service.refusals().log(client.description(), "not in gateway.applications");
-            return new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
+        ClientIdentity identity = client.identity();
+        if (!isListUsable()) {
+            return new HandshakeHandler.Result.Refusal(Ckr.DEVICE_ERROR, ReplyHeader.RETRY);
         }
-        Optional<Quota> allowed = service.quotas().connect(admission.get().peer());
-        if (allowed.isEmpty()) {
-            service.refusals().log(client.description(), "gateway.per-application.connections exceeded");
-            return new HandshakeHandler.Result.Refusal(Ckr.TOKEN_RESOURCE_EXCEEDED, ReplyHeader.RETRY);
+        AllowList list = service.settings().admission().list();
+        return switch (list.admit(identity)) {
+            case AllowList.Rejection(Optional<String> name, String reason) -> {
+                name.ifPresent(service.settings().admission()::refused);
+                service.refusals().log(client.description(), reason);
+                yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
+            }
+            case Admission admission -> {
+                Optional<Quota> quota = service.quotas().connect(admission.peer(), admission.limits());
+                if (quota.isEmpty()) {
+                    service.refusals().log(client.description(), "its limit of connections is reached");
+                    yield new HandshakeHandler.Result.Refusal(Ckr.TOKEN_RESOURCE_EXCEEDED, ReplyHeader.RETRY);
+                }
+                admitted = new AdmittedClient(identity, quota.get(), list, admission);
+                caller = admission.peer().caller();
+                frames.chargeTo(quota.get());
+                yield service.handshake(handshake, admission);
+            }
+        };
+    }
+
+    private boolean isListUsable() throws IOException {
+        boolean isUsable = service.settings().admission().awaitUsable();
+        if (!isUsable) {
+            service.refusals().log(client.description(), "this node cannot confirm its list of applications");
         }
-        quota = allowed.get();
-        caller = admission.get().peer().caller();
-        frames.chargeTo(allowed.get());
-        return service.handshake(handshake, admission.get());
+        return isUsable;
+    }
+
+    /** Applies changes of the list. Ends the process if it is no longer admitted. */
+    private boolean isStillAdmitted() {
+        Admission before = admitted().admission();
+        if (!admitted().isStillAdmitted(service.settings().admission().list())) {
+            service.end(Objects.requireNonNull(application));
+            return false;
+        }
+        if (admitted().admission() != before) {
+            dispatcher = service.dispatcher(admitted().admission().issued());
+        }
+        return true;
     }
 
     private boolean finishHandshake(
             RequestHeader header, HandshakeHandler.Result result, long process, FrameSender sender) throws IOException {
         return switch (result) {
-            case HandshakeHandler.Result.Accepted(ApplicationId peer, SlotSet slots, var reply) -> {
+            case HandshakeHandler.Result.Accepted(ApplicationId peer, var reply) -> {
                 application = peer;
-                dispatcher = service.dispatcher(slots);
-                long presence = service.applications().connected(peer, quota().owner(), () -> client.mayRun(process));
+                dispatcher = service.dispatcher(admitted().admission().issued());
+                long presence = service.applications()
+                        .connected(
+                                peer, admitted().quota().owner(), admitted().identity(), () -> client.mayRun(process));
                 send(header, new WireResult(Ckr.OK, 0, reply.apply(presence)), sender);
                 progress.handshakeDone();
                 yield true;
@@ -212,7 +244,7 @@ final class Connection implements Runnable {
                 return true;
             }
             if (frames.isOverQuota()) {
-                send(header, service.refused(quota(), Ckr.DEVICE_MEMORY, "request-megabytes"), sender);
+                send(header, service.refused(admitted().quota(), Ckr.DEVICE_MEMORY, "request memory"), sender);
                 return true;
             }
             Optional<Request> decoded = decode(header);
@@ -226,7 +258,11 @@ final class Connection implements Runnable {
                 send(header, GatewayService.RETRY, sender);
                 return false;
             }
-            WireResult answer = service.forClient(answer(header, request));
+            boolean isUsable = request instanceof Request.Goodbye || isListUsable();
+            if (!isStillAdmitted()) {
+                return false;
+            }
+            WireResult answer = isUsable ? service.forClient(answer(header, request)) : GatewayService.RETRY;
             logRule(request, answer);
             send(header, answer, sender);
             service.counters().requests.increment();
@@ -292,16 +328,17 @@ final class Connection implements Runnable {
                 RequestContent.of(request),
                 new RetryMark());
         call.names().by(caller);
+        call.access().restrict(caller.name(), admitted().admission().policy());
         if ((header.flags() & RequestHeader.RECEIPT) != 0) {
             call.receipts().accept();
         }
         return request instanceof Request.OpenSession
-                ? service.openSession(quota(), call.request(), () -> answering.answer(call, request))
+                ? service.openSession(admitted().quota(), call.request(), () -> answering.answer(call, request))
                 : answering.answer(call, request);
     }
 
-    private Quota quota() {
-        Quota own = quota;
+    private AdmittedClient admitted() {
+        AdmittedClient own = admitted;
         if (own == null) {
             throw new IllegalStateException("a request before the handshake");
         }
@@ -339,6 +376,10 @@ final class Connection implements Runnable {
     private ReplyHeader replyHeader(RequestHeader to, WireResult answer) {
         int changed = service.gateways().hasChangedSince(gatewaysVersion) ? ReplyHeader.GATEWAYS : 0;
         return new ReplyHeader(to.type(), answer.flags() | changed, to.sequence(), answer.code(), answer.stamp());
+    }
+
+    boolean belongsTo(Set<ApplicationId> processes) {
+        return processes.contains(application);
     }
 
     Semaphore permits() {

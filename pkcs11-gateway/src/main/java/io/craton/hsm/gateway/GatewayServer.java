@@ -45,6 +45,7 @@ public final class GatewayServer implements AutoCloseable {
 
     private final GatewaySettings settings;
     private final GatewayService service;
+    private final ListeningSocket socket;
     private final List<Acceptor> acceptors = new ArrayList<>();
     private final Optional<ListeningPort> port;
     private final ScheduledExecutorService watch;
@@ -62,6 +63,7 @@ public final class GatewayServer implements AutoCloseable {
             Optional<ListeningPort> port) {
         this.settings = settings;
         this.service = new GatewayService(hsm, settings, gateways);
+        this.socket = socket;
         this.port = port;
         this.localPermits = new Semaphore(settings.maxConnections());
         this.threads =
@@ -86,8 +88,7 @@ public final class GatewayServer implements AutoCloseable {
      */
     public static GatewayServer start(GatewaySettings settings, HsmService hsm, Supplier<List<String>> gateways)
             throws GatewayStartException {
-        ListeningSocket socket =
-                ListeningSocket.open(settings.socket(), settings.allowed().namesLocalUsers());
+        ListeningSocket socket = ListeningSocket.open(settings.socket());
         GatewayServer server =
                 new GatewayServer(settings, hsm, new GatewayDirectory(gateways), socket, port(settings, socket));
         server.begin();
@@ -118,10 +119,35 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void begin() {
+        settings.admission().attach(new Enforcement());
+        adaptSocket(settings.admission().list());
         scheduleSweep();
         acceptors.forEach(Acceptor::start);
         LOG.info("gateway listens on {}", settings.socket());
         settings.network().ifPresent(it -> LOG.info("gateway listens on {}:{} with TLS", it.host(), it.port()));
+    }
+
+    private final class Enforcement implements AdmissionControl.Gateway {
+        @Override
+        public boolean hasConnections() {
+            return !service.connections().isEmpty();
+        }
+
+        @Override
+        public void enforce(AllowList list) {
+            adaptSocket(list);
+            service.enforce(list);
+        }
+    }
+
+    private void adaptSocket(AllowList list) {
+        try {
+            if (list.namesLocalUsers()) {
+                socket.openToAllUsers();
+            }
+        } catch (IOException e) {
+            LOG.error("cannot let all users open the gateway socket {}: {}", settings.socket(), e.toString());
+        }
     }
 
     /** The port for remote applications, if there is one. */
@@ -155,9 +181,11 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void acceptLocal(SocketChannel client) {
-        Semaphore permits = isListed(client) ? localPermits : unlistedPermits;
+        boolean passedMode = !socket.isOpenToAllUsers();
+        ClientConnection local = new ClientConnection.Local(client, passedMode ? _ -> true : socket::isOwnUser);
+        Semaphore permits = passedMode || isListed(local) ? localPermits : unlistedPermits;
         if (permits.tryAcquire()) {
-            serve(new Connection(new ClientConnection.Local(client, settings.allowed()), service, permits));
+            serve(new Connection(local, service, permits));
         } else {
             service.counters().connectionsRefused.increment();
             refusals.refuse(client);
@@ -165,10 +193,9 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /** Only selects the limit. The connection's own thread admits or refuses the client. */
-    private boolean isListed(SocketChannel client) {
+    private boolean isListed(ClientConnection client) {
         try {
-            return !settings.allowed().namesLocalUsers()
-                    || settings.allowed().admit(LocalUser.of(client)).isPresent();
+            return settings.admission().list().admit(client.identity()) instanceof Admission;
         } catch (IOException e) {
             return false;
         }
@@ -186,7 +213,7 @@ public final class GatewayServer implements AutoCloseable {
         }
         try {
             TlsChannel channel = new TlsChannel(client, network.tls().context());
-            serve(new Connection(new ClientConnection.Remote(channel, settings.allowed()), service, permits));
+            serve(new Connection(new ClientConnection.Remote(channel), service, permits));
         } catch (IOException | RuntimeException e) {
             permits.release();
             client.close();
@@ -222,6 +249,7 @@ public final class GatewayServer implements AutoCloseable {
         service.beginClosing();
         acceptors.forEach(Acceptor::close);
         boolean drained = awaitNoConnections(DRAIN, false) || awaitNoConnections(CUT, true);
+        settings.admission().attach(null);
         refusals.close();
         watch.shutdownNow();
         awaitWatch();

@@ -4,7 +4,6 @@ import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.object.rules.KeyRule;
-import io.craton.hsm.gateway.AllowList.Admission;
 import io.craton.hsm.gateway.request.RequestDispatcher;
 import io.craton.hsm.gateway.request.SlotSet;
 import io.craton.hsm.gateway.request.WireResult;
@@ -15,6 +14,7 @@ import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -98,6 +98,7 @@ final class GatewayService {
     void joined(Connection connection) {
         connections.add(connection);
         counters.connectionsAccepted.increment();
+        settings.admission().connected();
     }
 
     /** Called when the connection's thread is finished. */
@@ -150,18 +151,35 @@ final class GatewayService {
         }
     }
 
-    /** @param limit the name of the setting, in {@code gateway.per-application} */
+    /** @param limit what is limited */
     WireResult refused(Quota quota, long code, String limit) {
         counters.requestsRefused.increment();
-        refusals.log("a request from " + quota.name(), "gateway.per-application." + limit + " exceeded");
+        refusals.log("a request from " + quota.name(), "its limit of " + limit + " is reached");
         return new WireResult(code, 0, null);
     }
 
+    /** Ends the processes that {@code list} no longer admits as the same application, and closes their connections. */
+    void enforce(AllowList list) {
+        Set<ApplicationId> refused = new HashSet<>();
+        applications.byHolder().forEach((holder, processes) -> {
+            if (!(list.admit(holder.identity()) instanceof Admission it && it.continues(holder.owner()))) {
+                refused.addAll(processes);
+            }
+        });
+        connections.stream().filter(it -> it.belongsTo(refused)).forEach(Connection::close);
+        refused.forEach(this::end);
+    }
+
     WireResult goodbye(ApplicationId application) {
+        end(application);
+        return new WireResult(Ckr.OK, 0, new Reply.Goodbye());
+    }
+
+    /** Closes the sessions of a process on all nodes. */
+    void end(ApplicationId application) {
         applications.saidGoodbye(application);
         counters.applicationsGone.increment();
         report(application, hsm::applicationEnded);
-        return new WireResult(Ckr.OK, 0, new Reply.Goodbye());
     }
 
     /**

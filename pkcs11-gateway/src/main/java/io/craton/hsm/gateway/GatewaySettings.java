@@ -3,6 +3,7 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  *     idle between frames indefinitely
  * @param goneGrace how long an application may have no connection before it counts as gone
  * @param network empty if remote applications cannot connect
- * @param limits the limits per application
+ * @param limits the limits of an application that has none of its own
  * @param approvedMode whether this node runs in approved mode (FIPS 140-3); sent to clients
  */
 public record GatewaySettings(
@@ -30,7 +31,7 @@ public record GatewaySettings(
         Duration stallTimeout,
         Duration goneGrace,
         Optional<NetworkSettings> network,
-        AllowList allowed,
+        AdmissionControl admission,
         ApplicationLimits limits,
         boolean approvedMode) {
     /** Threads of blocked connections are cheap, and a process needs one connection for each of its busy threads. */
@@ -57,7 +58,7 @@ public record GatewaySettings(
                 Duration.ofSeconds(10),
                 Duration.ofMillis(500),
                 Optional.empty(),
-                AllowList.EMPTY,
+                AdmissionControl.fixed(List.of()),
                 ApplicationLimits.DEFAULT,
                 false);
     }
@@ -78,8 +79,8 @@ public record GatewaySettings(
         return with(draft -> draft.network = reached);
     }
 
-    public GatewaySettings withAllowed(AllowList list) {
-        return with(draft -> draft.allowed = list);
+    public GatewaySettings withAdmission(AdmissionControl control) {
+        return with(draft -> draft.admission = control);
     }
 
     public GatewaySettings withLimits(ApplicationLimits each) {
@@ -102,7 +103,7 @@ public record GatewaySettings(
                 draft.stallTimeout,
                 draft.goneGrace,
                 draft.network,
-                draft.allowed,
+                draft.admission,
                 draft.limits,
                 draft.approvedMode);
     }
@@ -114,7 +115,7 @@ public record GatewaySettings(
         Duration stallTimeout;
         Duration goneGrace;
         Optional<NetworkSettings> network;
-        AllowList allowed;
+        AdmissionControl admission;
         ApplicationLimits limits;
         boolean approvedMode;
 
@@ -124,7 +125,7 @@ public record GatewaySettings(
             stallTimeout = from.stallTimeout;
             goneGrace = from.goneGrace;
             network = from.network;
-            allowed = from.allowed;
+            admission = from.admission;
             limits = from.limits;
             approvedMode = from.approvedMode;
         }

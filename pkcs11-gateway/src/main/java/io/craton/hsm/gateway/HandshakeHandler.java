@@ -4,8 +4,6 @@ import io.craton.hsm.actors.ApplicationTicket;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
-import io.craton.hsm.gateway.AllowList.Admission;
-import io.craton.hsm.gateway.request.SlotSet;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.MalformedFrameException;
 import io.craton.hsm.gateway.wire.Reply;
@@ -28,12 +26,11 @@ final class HandshakeHandler {
     /** The result of a handshake. */
     sealed interface Result {
         /**
-         * The peer is accepted as {@code application}, with access to {@code slots}.
+         * The peer is accepted as {@code application}.
          *
          * @param reply the reply for a {@linkplain Applications#connected presence}
          */
-        record Accepted(ApplicationId application, SlotSet slots, LongFunction<Reply.Handshake> reply)
-                implements Result {}
+        record Accepted(ApplicationId application, LongFunction<Reply.Handshake> reply) implements Result {}
 
         /** The peer gets this code and these {@link ReplyHeader} flags, and the connection is closed. */
         record Refusal(long code, int flags) implements Result {
@@ -53,7 +50,7 @@ final class HandshakeHandler {
             return new Result.Refusal(Ckr.FUNCTION_NOT_SUPPORTED);
         }
         if (handshake.applicationId().isEmpty() && handshake.resumeToken().isEmpty()) {
-            return accept(hsm.admit(admission.peer()), admission.slots(), version);
+            return accept(hsm.admit(admission.peer()), version);
         }
         if (handshake.applicationId().length() != Wire.APPLICATION_ID_BYTES
                 || handshake.resumeToken().length() != Wire.RESUME_TOKEN_BYTES) {
@@ -62,14 +59,13 @@ final class HandshakeHandler {
         ApplicationTicket ticket = new ApplicationTicket(
                 new ApplicationId(octets(handshake.applicationId())), octets(handshake.resumeToken()));
         return hsm.isGenuine(ticket, admission.peer())
-                ? accept(ticket, admission.slots(), version)
+                ? accept(ticket, version)
                 : new Result.Refusal(Ckr.SESSION_CLOSED);
     }
 
-    private Result.Accepted accept(ApplicationTicket ticket, SlotSet slots, int version) {
+    private Result.Accepted accept(ApplicationTicket ticket, int version) {
         return new Result.Accepted(
                 ticket.application(),
-                slots,
                 presence -> new Reply.Handshake(
                         version,
                         Slice.of(ticket.application().value().toByteArray()),

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
  * The slots that a certificate was issued for: one organisational unit {@code slot-N} per slot in its subject. A
- * certificate without such a unit is valid for all slots. This can only narrow what the gateway's configuration grants.
+ * certificate without such a unit is valid for all slots. This narrows the grants of wildcards and imported applications.
  */
 final class IssuedSlots {
     private static final String PREFIX = "slot-";

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,15 +26,22 @@ final class ListeningSocket implements Listener {
     private final ServerSocketChannel channel;
     private final Path path;
     private final @Nullable Object fileKey;
+    private final String owner;
+    private final String group;
 
-    private ListeningSocket(ServerSocketChannel channel, Path path, @Nullable Object fileKey) {
+    /** Set before the mode is changed, and never reset: connections of any user may wait in the queue. */
+    private volatile boolean forAllUsers;
+
+    private ListeningSocket(ServerSocketChannel channel, Path path, PosixFileAttributes file) {
         this.channel = channel;
         this.path = path;
-        this.fileKey = fileKey;
+        this.fileKey = file.fileKey();
+        this.owner = file.owner().getName();
+        this.group = file.group().getName();
     }
 
-    /** @param forAllUsers whether every user may connect (mode 0666), or only the owner and the group (0660) */
-    static ListeningSocket open(Path path, boolean forAllUsers) throws GatewayStartException {
+    /** Opens the socket for its owner and group (mode 0660). */
+    static ListeningSocket open(Path path) throws GatewayStartException {
         Path directory = Objects.requireNonNullElse(path.toAbsolutePath().getParent(), Path.of("/"));
         if (!Files.isDirectory(directory)) {
             throw refusal(path, "the directory " + directory + " does not exist", null);
@@ -43,13 +51,30 @@ final class ListeningSocket implements Listener {
         try {
             channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             channel.bind(UnixDomainSocketAddress.of(path), BACKLOG);
-            Files.setPosixFilePermissions(
-                    path, PosixFilePermissions.fromString(forAllUsers ? "rw-rw-rw-" : "rw-rw----"));
-            return new ListeningSocket(channel, path, fileKey(path));
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw----"));
+            return new ListeningSocket(
+                    channel, path, Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
         } catch (IOException e) {
             closeAfter(e, channel);
             throw refusal(path, "cannot listen (" + e.getMessage() + ")", e);
         }
+    }
+
+    /** Lets every user connect (mode 0666). */
+    synchronized void openToAllUsers() throws IOException {
+        if (!forAllUsers) {
+            forAllUsers = true;
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
+        }
+    }
+
+    boolean isOpenToAllUsers() {
+        return forAllUsers;
+    }
+
+    /** Whether mode 0660 would let this user connect. */
+    boolean isOwnUser(LocalUser user) {
+        return user.uid() == 0 || user.name().equals(owner) || user.isIn(group);
     }
 
     private static void removeStale(Path path) throws GatewayStartException {

@@ -46,6 +46,11 @@ record LocalUser(int uid, String name, String group) {
         return new LocalUser(uidOf(name), name, principal.group().getName());
     }
 
+    /** Whether the process runs with this group, or the system's database lists its user as a member. */
+    boolean isIn(String wanted) {
+        return group.equals(wanted) || UserGroups.isMember(name, wanted);
+    }
+
     private static int uidOf(String name) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment passwd = arena.allocate(PASSWD_BYTES, Long.BYTES);

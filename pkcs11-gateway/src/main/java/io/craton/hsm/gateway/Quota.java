@@ -1,6 +1,7 @@
 package io.craton.hsm.gateway;
 
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.id.RequestId;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,15 +14,45 @@ final class Quota {
     private static final long WAIT_MILLIS = 1_000;
 
     private final Peer owner;
-    private final ApplicationLimits limits;
-    private final Semaphore memory;
+    private final ApplicationLimits defaults;
+    private final Memory memory;
+    private volatile ApplicationLimits limits;
     private final Set<RequestId> opening = ConcurrentHashMap.newKeySet();
+
+    /** The bytes that are left. They are negative for a while if the limit is lowered. */
+    private static final class Memory extends Semaphore {
+        private static final long serialVersionUID = 1L;
+
+        Memory(int bytes) {
+            super(bytes, true);
+        }
+
+        void grow(int bytes) {
+            if (bytes < 0) {
+                reducePermits(-bytes);
+            } else {
+                release(bytes);
+            }
+        }
+    }
 
     /** @param owner the peer without per-connection details such as its address */
     Quota(Peer owner, ApplicationLimits limits) {
         this.owner = owner;
         this.limits = limits;
-        this.memory = new Semaphore(limits.requestBytes(), true);
+        this.defaults = limits;
+        this.memory = new Memory(limits.requestBytes());
+    }
+
+    /** Applies the application's own limits. What it already holds is not taken away. */
+    synchronized void limitTo(ResourceLimits own) {
+        ApplicationLimits next = defaults.overriddenBy(own);
+        memory.grow(next.requestBytes() - limits.requestBytes());
+        limits = next;
+    }
+
+    int maxConnections() {
+        return limits.connections();
     }
 
     Peer owner() {

@@ -1,6 +1,7 @@
 package io.craton.hsm.gateway;
 
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.core.application.ResourceLimits;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -27,10 +28,11 @@ final class Quotas {
     /**
      * Counts a new connection of {@code peer} and returns its quota, or empty if it has reached its connection limit.
      */
-    synchronized Optional<Quota> connect(Peer peer) {
+    synchronized Optional<Quota> connect(Peer peer, ResourceLimits own) {
         Peer owner = owner(peer);
         Usage usage = present.computeIfAbsent(owner, _ -> new Usage(new Quota(owner, limits)));
-        if (usage.connections == limits.connections()) {
+        usage.quota.limitTo(own);
+        if (usage.connections >= usage.quota.maxConnections()) {
             return Optional.empty();
         }
         usage.connections++;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ApplicationsTest {
     private static final Peer OWNER = new Peer.LocalUser(1000);
+    private static final ClientIdentity CLIENT = new ClientIdentity.Local(new LocalUser(1000, "alice", "users"), true);
     private static final long GRACE = 500_000_000L;
     private static final ApplicationId ONE = new ApplicationId(Octets.ofHex("01".repeat(16)));
     private static final ApplicationId TWO = new ApplicationId(Octets.ofHex("02".repeat(16)));
@@ -19,8 +20,8 @@ class ApplicationsTest {
 
     @Test
     void anApplicationIsGoneOnceItsLastConnectionIsAGraceAgo() {
-        applications.connected(ONE, OWNER, () -> false);
-        applications.connected(ONE, OWNER, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
         applications.disconnected(ONE, 0);
         assertThat(applications.takeGone(10 * GRACE)).isEmpty();
 
@@ -33,9 +34,9 @@ class ApplicationsTest {
 
     @Test
     void anApplicationThatReconnectsWithinTheGraceStays() {
-        applications.connected(ONE, OWNER, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
         applications.disconnected(ONE, 0);
-        applications.connected(ONE, OWNER, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
 
         assertThat(applications.takeGone(10 * GRACE)).isEmpty();
         assertThat(applications.count()).isOne();
@@ -43,7 +44,7 @@ class ApplicationsTest {
 
     @Test
     void anApplicationThatFinalisedIsNotReportedAgain() {
-        applications.connected(ONE, OWNER, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
         applications.saidGoodbye(ONE);
         applications.disconnected(ONE, 0);
 
@@ -54,20 +55,20 @@ class ApplicationsTest {
     /** Until then, running calls may bring the application back. */
     @Test
     void reportsWhenTheLastConnectionOfAFinalisedApplicationCloses() {
-        applications.connected(ONE, OWNER, () -> false);
-        applications.connected(ONE, OWNER, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
         applications.saidGoodbye(ONE);
         assertThat(applications.disconnected(ONE, 0)).isFalse();
         assertThat(applications.disconnected(ONE, 0)).isTrue();
 
-        applications.connected(TWO, OWNER, () -> false);
+        applications.connected(TWO, OWNER, CLIENT, () -> false);
         assertThat(applications.disconnected(TWO, 0)).isFalse();
     }
 
     @Test
     void anApplicationThatMayRunIsGoneAfterTheLongGrace() {
         long longer = Applications.LONG_GRACE.toNanos();
-        applications.connected(ONE, OWNER, () -> true);
+        applications.connected(ONE, OWNER, CLIENT, () -> true);
         applications.disconnected(ONE, 0);
 
         assertThat(applications.takeGone(longer - 1)).isEmpty();
@@ -77,7 +78,7 @@ class ApplicationsTest {
     @Test
     void aRunningApplicationGetsALongerGracePeriod() {
         AtomicBoolean runs = new AtomicBoolean(true);
-        applications.connected(ONE, OWNER, runs::get);
+        applications.connected(ONE, OWNER, CLIENT, runs::get);
         applications.disconnected(ONE, 0);
         assertThat(applications.takeGone(10 * GRACE)).isEmpty();
 
@@ -99,10 +100,10 @@ class ApplicationsTest {
     void dropsTheLongestDisconnectedApplicationsOverTheOwnerLimit() {
         for (int i = 0; i <= Applications.MAX_AWAITED; i++) {
             ApplicationId each = new ApplicationId(Octets.ofHex("%032x".formatted(i)));
-            applications.connected(each, OWNER, () -> true);
+            applications.connected(each, OWNER, CLIENT, () -> true);
             applications.disconnected(each, i);
         }
-        applications.connected(TWO, new Peer.LocalUser(1001), () -> true);
+        applications.connected(TWO, new Peer.LocalUser(1001), CLIENT, () -> true);
         applications.disconnected(TWO, 0);
 
         assertThat(applications.takeGone(2 * GRACE)).containsExactly(new ApplicationId(Octets.ofHex("0".repeat(32))));
@@ -112,8 +113,8 @@ class ApplicationsTest {
 
     @Test
     void applicationsAreCountedApart() {
-        applications.connected(ONE, OWNER, () -> false);
-        applications.connected(TWO, OWNER, () -> false);
+        applications.connected(ONE, OWNER, CLIENT, () -> false);
+        applications.connected(TWO, OWNER, CLIENT, () -> false);
         applications.disconnected(ONE, 0);
 
         assertThat(applications.takeGone(GRACE)).containsExactly(ONE);
@@ -122,13 +123,15 @@ class ApplicationsTest {
 
     @Test
     void aPresenceLastsAsLongAsSomeConnectionIsOpen() {
-        long first = applications.connected(ONE, OWNER, () -> true);
-        assertThat(applications.connected(ONE, OWNER, () -> true)).isPositive().isEqualTo(first);
+        long first = applications.connected(ONE, OWNER, CLIENT, () -> true);
+        assertThat(applications.connected(ONE, OWNER, CLIENT, () -> true))
+                .isPositive()
+                .isEqualTo(first);
         applications.disconnected(ONE, 0);
         applications.disconnected(ONE, 0);
-        assertThat(applications.connected(ONE, OWNER, () -> true)).isNotEqualTo(first);
+        assertThat(applications.connected(ONE, OWNER, CLIENT, () -> true)).isNotEqualTo(first);
 
         Applications restarted = new Applications(Duration.ZERO);
-        assertThat(restarted.connected(ONE, OWNER, () -> true)).isNotEqualTo(first);
+        assertThat(restarted.connected(ONE, OWNER, CLIENT, () -> true)).isNotEqualTo(first);
     }
 }

@@ -81,7 +81,7 @@ class GatewayTlsTest {
                         applications.certificate(), node.certificate(), node.privateKey(), revocationLists)),
                 connections);
         return RunningGateway.start(settings -> settings.withNetwork(Optional.of(network))
-                .withAllowed(new AllowList(List.of(allowed)))
+                .withAdmission(AdmissionControl.fixed(List.of(allowed)))
                 .withTimeouts(greeting, Duration.ofSeconds(5), Duration.ofMillis(200)));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.gateway.wire.Wire;
@@ -14,20 +15,27 @@ class QuotasTest {
 
     @Test
     void anApplicationAtItsConnectionLimitDoesNotAffectOthers() {
-        Quota first = quotas.connect(new Peer.Named("web", "192.0.2.1")).orElseThrow();
-        assertThat(quotas.connect(new Peer.Named("web", "user 33"))).contains(first);
+        Quota first = quotas.connect(new Peer.Named("web", "192.0.2.1"), ResourceLimits.DEFAULT)
+                .orElseThrow();
+        assertThat(quotas.connect(new Peer.Named("web", "user 33"), ResourceLimits.DEFAULT))
+                .contains(first);
 
-        assertThat(quotas.connect(new Peer.Named("web", "192.0.2.2"))).isEmpty();
-        assertThat(quotas.connect(new Peer.Named("backup", "192.0.2.1"))).isPresent();
-        assertThat(quotas.connect(new Peer.LocalUser(33))).isPresent();
+        assertThat(quotas.connect(new Peer.Named("web", "192.0.2.2"), ResourceLimits.DEFAULT))
+                .isEmpty();
+        assertThat(quotas.connect(new Peer.Named("backup", "192.0.2.1"), ResourceLimits.DEFAULT))
+                .isPresent();
+        assertThat(quotas.connect(new Peer.LocalUser(33), ResourceLimits.DEFAULT))
+                .isPresent();
 
         quotas.disconnect(first);
-        assertThat(quotas.connect(new Peer.Named("web", "192.0.2.2"))).contains(first);
+        assertThat(quotas.connect(new Peer.Named("web", "192.0.2.2"), ResourceLimits.DEFAULT))
+                .contains(first);
     }
 
     @Test
     void aRequestThatIsRepeatedOpensOneSession() {
-        Quota quota = quotas.connect(new Peer.LocalUser(33)).orElseThrow();
+        Quota quota =
+                quotas.connect(new Peer.LocalUser(33), ResourceLimits.DEFAULT).orElseThrow();
         ApplicationId application = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
         RequestId first = new RequestId(application, 1);
         RequestId second = new RequestId(application, 2);
@@ -40,10 +48,28 @@ class QuotasTest {
 
     @Test
     void aRequestProceedsWhenAnotherReleasesItsMemory() {
-        Quota quota = quotas.connect(new Peer.LocalUser(33)).orElseThrow();
+        Quota quota =
+                quotas.connect(new Peer.LocalUser(33), ResourceLimits.DEFAULT).orElseThrow();
         assertThat(quota.reserve(Wire.MAX_FRAME_BYTES)).isTrue();
         assertThat(quota.reserve(1)).isFalse();
         quota.release(Wire.MAX_FRAME_BYTES);
         assertThat(quota.reserve(1)).isTrue();
+    }
+
+    @Test
+    void theLimitsOfAnApplicationReplaceThoseOfTheNodeWhileItIsConnected() {
+        Peer web = new Peer.Named("web", "");
+        Quota quota = quotas.connect(web, new ResourceLimits(1, 5, 4)).orElseThrow();
+        assertThat(quotas.connect(web, new ResourceLimits(1, 5, 4))).isEmpty();
+        assertThat(quota.mayOpen(5)).isTrue();
+        assertThat(quota.reserve(3 * 1024 * 1024)).isTrue();
+
+        quota.limitTo(ResourceLimits.DEFAULT);
+        quota.release(3 * 1024 * 1024);
+
+        assertThat(quota.mayOpen(4)).isFalse();
+        assertThat(quota.reserve(Wire.MAX_FRAME_BYTES)).isTrue();
+        assertThat(quota.reserve(1)).isFalse();
+        assertThat(quotas.connect(web, ResourceLimits.DEFAULT)).contains(quota);
     }
 }

@@ -3,12 +3,10 @@ package io.craton.hsm.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.craton.hsm.gateway.request.SlotSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class UserGroupsTest {
@@ -25,11 +23,10 @@ class UserGroupsTest {
                 .filter(fields -> fields.length > 3 && !fields[3].isEmpty())
                 .findFirst();
         assumeTrue(entry.isPresent(), "no group in /etc/group has supplementary members");
-        Application application = new Application("web", Set.of(), Set.of(entry.get()[0]), SlotSet.ALL);
 
-        assertThat(application.matches(new LocalUser(1000, entry.get()[3], "primary")))
+        assertThat(new LocalUser(1000, entry.get()[3], "primary").isIn(entry.get()[0]))
                 .isTrue();
-        assertThat(application.matches(new LocalUser(1001, "nobody-of-this-name", "primary")))
+        assertThat(new LocalUser(1001, "nobody-of-this-name", "primary").isIn(entry.get()[0]))
                 .isFalse();
     }
 }

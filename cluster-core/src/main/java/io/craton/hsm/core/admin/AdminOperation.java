@@ -8,6 +8,7 @@ import static io.craton.hsm.core.admin.Permission.APPROVE_REQUESTS;
 import static io.craton.hsm.core.admin.Permission.CHANGE_CLUSTER_KEY;
 import static io.craton.hsm.core.admin.Permission.CHANGE_MEMBERSHIP;
 import static io.craton.hsm.core.admin.Permission.MAKE_BACKUP;
+import static io.craton.hsm.core.admin.Permission.MANAGE_APPLICATIONS;
 import static io.craton.hsm.core.admin.Permission.MANAGE_OBJECTS;
 import static io.craton.hsm.core.admin.Permission.MANAGE_OPERATORS;
 import static io.craton.hsm.core.admin.Permission.MANAGE_TOKENS;
@@ -220,13 +221,13 @@ public enum AdminOperation {
             GET,
             "/api/v1/slots/{slot}/applications",
             VIEW_STATUS,
-            "List the applications that use a token"),
+            "List the processes that use a token"),
     APPLICATION_EVICT(
             "application.evict",
             DELETE,
             "/api/v1/slots/{slot}/applications/{application}",
             OPERATE_NODES,
-            "Close all sessions of an application and log it out",
+            "Close all sessions of a process and log it out",
             Trait.APPROVAL),
     SESSION_LIST(
             "session.list", GET, "/api/v1/slots/{slot}/sessions", VIEW_STATUS, "List the open sessions of a token"),
@@ -236,6 +237,62 @@ public enum AdminOperation {
             "/api/v1/slots/{slot}/sessions/{session}",
             OPERATE_NODES,
             "Close any application's session",
+            Trait.APPROVAL),
+
+    // Registered applications
+    APPLICATION_LIST_REGISTERED(
+            "application.list-registered",
+            GET,
+            "/api/v1/applications",
+            VIEW_STATUS,
+            "List the registered applications, or those with a grant for a key"),
+    APPLICATION_SHOW(
+            "application.show",
+            GET,
+            "/api/v1/applications/{name}",
+            VIEW_STATUS,
+            "Show the credentials, grants and limits of an application"),
+    APPLICATION_CREATE(
+            "application.create",
+            POST,
+            "/api/v1/applications",
+            MANAGE_APPLICATIONS,
+            "Register an application, which has no access until it is granted",
+            Trait.APPROVAL),
+    APPLICATION_SET(
+            "application.set",
+            PUT,
+            "/api/v1/applications/{name}",
+            MANAGE_APPLICATIONS,
+            "Change the credentials, limits or description of an application",
+            Trait.APPROVAL),
+    APPLICATION_GRANT(
+            "application.grant",
+            POST,
+            "/api/v1/applications/{name}/grants",
+            MANAGE_APPLICATIONS,
+            "Grant an application access to keys",
+            Trait.APPROVAL),
+    APPLICATION_UNGRANT(
+            "application.ungrant",
+            POST,
+            "/api/v1/applications/{name}/grants/removal",
+            MANAGE_APPLICATIONS,
+            "Remove a grant from an application",
+            Trait.APPROVAL),
+    APPLICATION_REVOKE(
+            "application.revoke",
+            POST,
+            "/api/v1/applications/{name}/revocation",
+            MANAGE_APPLICATIONS,
+            "Revoke an application and end its sessions on all nodes",
+            Trait.APPROVAL),
+    APPLICATION_DELETE(
+            "application.delete",
+            DELETE,
+            "/api/v1/applications/{name}",
+            MANAGE_APPLICATIONS,
+            "Delete a revoked application, which unblocks its credentials",
             Trait.APPROVAL),
 
     // Objects and keys

@@ -7,6 +7,7 @@ public enum Permission {
     MAKE_BACKUP("make a backup and verify one"),
     CHANGE_CLUSTER_KEY("replace the cluster key"),
     MANAGE_TOKENS("initialise a token, unlock its user PIN"),
+    MANAGE_APPLICATIONS("create, change and revoke applications, grant them keys"),
     MANAGE_OBJECTS("see, import and destroy objects of a token, change their attributes"),
     MANAGE_OPERATORS("end sign-ins, unlock names, reset a second factor and allow its enrolment"),
     APPROVE_REQUESTS("approve or deny other operators' requests"),

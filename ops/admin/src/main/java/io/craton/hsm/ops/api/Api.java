@@ -65,6 +65,7 @@ public final class Api {
                         new ApprovalResource(node).routes(),
                         new SlotResource(node).routes(),
                         new RecoveryResource(node).routes(),
+                        new RegistryResource(node).routes(),
                         new ApplicationResource(node).routes(),
                         new TokenSessionResource(node, sessions).routes(),
                         new ObjectResource(node, sessions).routes(),

@@ -4,6 +4,7 @@ import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.ops.alerts.AlertBoard;
+import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupException;
@@ -24,6 +25,11 @@ public interface NodeAccess {
 
     /** The approval service; also empty until the cluster's feature level supports approvals. */
     Optional<ApprovalService> approvals();
+
+    /** The registry of applications. */
+    default Optional<ApplicationService> applications() {
+        return Optional.empty();
+    }
 
     /** Creates a backup of this node's replicas. Blocks. */
     Backups.Backup makeBackup() throws BackupException;

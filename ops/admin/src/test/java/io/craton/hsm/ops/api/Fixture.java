@@ -11,6 +11,7 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.ops.alerts.AlertBoard;
+import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -35,6 +36,7 @@ final class Fixture implements NodeAccess, AutoCloseable {
     final TokenSessions sessions = new TokenSessions(this);
     String operator = "anne";
     Optional<OperatorSignInService> service = Optional.empty();
+    Optional<ApplicationService> applications = Optional.empty();
     int selfTests;
     Optional<ApprovalService> approvals = Optional.empty();
 
@@ -51,6 +53,11 @@ final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Optional<ApprovalService> approvals() {
         return approvals;
+    }
+
+    @Override
+    public Optional<ApplicationService> applications() {
+        return applications;
     }
 
     @Override

@@ -95,6 +95,7 @@ public final class AdminCli {
         commands.put("node", NodeCommands.class);
         commands.put("token", TokenCommands.class);
         commands.put("object", ObjectCommands.class);
+        commands.put("application", ApplicationCommands.class);
         commands.put("session", SessionCommands.class);
         commands.put("pin", PinCommands.class);
         commands.put("operator", OperatorCommands.class);

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The JSON body of a request. It is wiped on close, and PINs are never copied into a {@code String}. Not thread-safe.
@@ -39,6 +40,27 @@ final class RequestBody implements AutoCloseable {
     /** The caller keeps ownership of {@code value} and must wipe it. */
     RequestBody secret(String field, char[] value) {
         name(field);
+        return quoted(value);
+    }
+
+    RequestBody put(String field, List<String> values) {
+        name(field);
+        append('[');
+        for (int i = 0; i < values.size(); i++) {
+            if (i > 0) {
+                append(',');
+            }
+            quoted(values.get(i).toCharArray());
+        }
+        append(']');
+        return this;
+    }
+
+    boolean isEmpty() {
+        return length == 1;
+    }
+
+    private RequestBody quoted(char[] value) {
         append('"');
         for (char character : value) {
             if (character < ' ' || character == '"' || character == '\\') {

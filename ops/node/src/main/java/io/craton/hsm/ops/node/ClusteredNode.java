@@ -27,6 +27,7 @@ import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.api.NodeAccess;
+import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupException;
@@ -331,6 +332,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public Optional<ApprovalService> approvals() {
                 return Optional.ofNullable(serving).map(ServingParts::approvals).filter(ApprovalService::isOpen);
+            }
+
+            @Override
+            public Optional<ApplicationService> applications() {
+                return Optional.ofNullable(serving).map(ServingParts::applications);
             }
 
             @Override

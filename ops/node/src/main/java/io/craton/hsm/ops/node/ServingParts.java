@@ -21,6 +21,7 @@ import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SignInEvent;
+import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.ClusterLevel;
@@ -29,7 +30,6 @@ import io.craton.hsm.core.keyring.ClusterKeys;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.gateway.AllowList;
 import io.craton.hsm.gateway.GatewayServer;
 import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.GatewayStartException;
@@ -37,6 +37,7 @@ import io.craton.hsm.gateway.NetworkSettings;
 import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
+import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
@@ -53,6 +54,7 @@ import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.operators.SignInProviderFactory;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import io.craton.hsm.ops.upgrade.KnownLevel;
+import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.journal.RaftJournalSetup;
 import io.craton.hsm.raft.replica.RaftNode;
@@ -83,6 +85,7 @@ final class ServingParts implements AutoCloseable {
             DowningLeases.KIND,
             SharedAlerts.KIND,
             AuditTreeUpdater.KIND,
+            ApplicationService.KIND,
             AgreedApprovals.KIND);
 
     private final CryptoModule crypto;
@@ -96,6 +99,7 @@ final class ServingParts implements AutoCloseable {
     private final ClusterUpgrade upgrade;
     private final KeyReplacement keys;
     private final ApprovalService approvals;
+    private final ApplicationService applications;
     private final GatewaySettings gatewaySettings;
 
     /** Null while the gateway is closed. Written while holding this object's lock. */
@@ -115,6 +119,7 @@ final class ServingParts implements AutoCloseable {
             ClusterUpgrade upgrade,
             KeyReplacement keys,
             ApprovalService approvals,
+            ApplicationService applications,
             GatewaySettings gatewaySettings) {
         this.crypto = crypto;
         this.system = system;
@@ -127,6 +132,7 @@ final class ServingParts implements AutoCloseable {
         this.upgrade = upgrade;
         this.keys = keys;
         this.approvals = approvals;
+        this.applications = applications;
         this.gatewaySettings = gatewaySettings;
     }
 
@@ -202,6 +208,14 @@ final class ServingParts implements AutoCloseable {
                     level::get,
                     audit.operators(),
                     Clock.systemUTC()));
+            ApplicationService applications = started.add(new ApplicationService(
+                    system,
+                    consensus,
+                    agreed,
+                    configuration.gateway().applications(),
+                    listener -> raft.addChangeListener(GroupId.META, listener),
+                    node.traffic()::denied,
+                    Clock.systemUTC()));
             ServingParts parts = new ServingParts(
                     crypto,
                     system,
@@ -214,7 +228,9 @@ final class ServingParts implements AutoCloseable {
                     upgrade,
                     keys,
                     approvals,
+                    applications,
                     gateway(configuration.gateway(), certificates, raft.name())
+                            .withAdmission(applications.admission())
                             .withApprovedMode(crypto.isInApprovedMode()));
             if (membership.mayServe()) {
                 parts.openGateway();
@@ -240,7 +256,6 @@ final class ServingParts implements AutoCloseable {
             NodeConfiguration.Gateway configured, NodeCertificates certificates, String node) {
         return GatewaySettings.of(configured.socket(), node)
                 .withMaxConnections(configured.maxConnections())
-                .withAllowed(new AllowList(configured.applications()))
                 .withLimits(configured.limits())
                 .withNetwork(configured
                         .network()
@@ -278,6 +293,11 @@ final class ServingParts implements AutoCloseable {
                         AuditTreeUpdater.KIND,
                         _ -> List.of(),
                         _ -> new AuditTreeEvent.Renewed("")),
+                new AgreedJournal<>(
+                        agreed.state(ApplicationService.KIND),
+                        ApplicationService.KIND,
+                        _ -> List.of(),
+                        _ -> new ApplicationEvent.Renewed()),
                 new AgreedJournal<>(
                         agreed.state(AgreedApprovals.KIND),
                         AgreedApprovals.KIND,
@@ -329,6 +349,10 @@ final class ServingParts implements AutoCloseable {
 
     ApprovalService approvals() {
         return approvals;
+    }
+
+    ApplicationService applications() {
+        return applications;
     }
 
     List<OperationUse> operations() {
@@ -395,6 +419,7 @@ final class ServingParts implements AutoCloseable {
             closed = true;
             closeGateway();
         }
+        applications.close();
         approvals.close();
         keys.close();
         upgrade.close();

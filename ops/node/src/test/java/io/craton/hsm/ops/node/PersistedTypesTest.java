@@ -14,6 +14,7 @@ import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.feature.ClusterLevel;
@@ -47,6 +48,7 @@ class PersistedTypesTest {
             new SignInEvent.PendingDropped(List.of()),
             new ClusterLevel.Raised(2),
             new ClusterKeyEvent.Stored(Octets.wrap(new byte[8]), "n1"),
+            new ApplicationEvent.Renewed(),
             new LeavingEvent.Gone("n1"),
             new AlertEvent.BackupMade(1),
             new Hold("lease", "n1", 1),

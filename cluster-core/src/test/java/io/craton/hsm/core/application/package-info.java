@@ -1,0 +1,4 @@
+@NullMarked
+package io.craton.hsm.core.application;
+
+import org.jspecify.annotations.NullMarked;

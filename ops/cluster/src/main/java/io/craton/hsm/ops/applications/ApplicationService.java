@@ -1,0 +1,177 @@
+package io.craton.hsm.ops.applications;
+
+import io.craton.hsm.actors.Consensus;
+import io.craton.hsm.actors.agreed.AgreedKind;
+import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.actors.agreed.AgreedState.Change;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.actors.agreed.AgreedStates;
+import io.craton.hsm.actors.agreed.RevisionActor;
+import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.application.ApplicationCodec;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.application.ApplicationMachine;
+import io.craton.hsm.core.application.ApplicationMachine.Decision;
+import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.RegisteredApplication.Author;
+import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.gateway.AdmissionControl;
+import io.craton.hsm.gateway.Application;
+import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Reads and changes the registry of applications, and keeps this node's gateway in step with it. Thread-safe. */
+public final class ApplicationService implements AutoCloseable {
+    public static final AgreedKind<ApplicationRegistry, ApplicationEvent> KIND = new AgreedKind<>(
+            7,
+            "applications",
+            ApplicationRegistry.BLANK,
+            ApplicationRegistry::after,
+            new PersistedType<>(
+                    "applications.state",
+                    ApplicationRegistry.class,
+                    ApplicationCodec::encode,
+                    ApplicationCodec::decode),
+            new PersistedType<>(
+                    "applications.event",
+                    ApplicationEvent.class,
+                    ApplicationCodec::encodeEvent,
+                    ApplicationCodec::decodeEvent));
+
+    /** How long a node that has missed a change may still use keys for applications. */
+    public static final Duration VALIDITY = AdmissionControl.VALIDITY;
+
+    /** Longer than an election, and shorter than the validity of what is read. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** How long a change waits for a node to confirm it. A healthy node needs milliseconds. */
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final int MAX_AUTHOR_CHARS = 128;
+
+    /** The result of {@link #change}. */
+    public sealed interface Result {
+        /**
+         * The change is committed.
+         *
+         * @param unconfirmed the nodes that may not know it yet; see {@link #VALIDITY}
+         */
+        record Changed(ApplicationRegistry registry, List<String> unconfirmed) implements Result {}
+
+        record Refused(Decision.Refused refusal) implements Result {}
+    }
+
+    private final AgreedState<ApplicationRegistry, ApplicationEvent> state;
+    private final RegistrySource source;
+    private final RegistryFollower follower;
+    private final RevisionActor revisions;
+    private final Runnable unsubscribe;
+    private final Clock clock;
+
+    /**
+     * Starts following the registry. The caller still owns the arguments.
+     *
+     * @param configured the entries of the configuration file
+     * @param subscribe registers a listener for the changes that the local replica of meta applies, and returns the
+     *     action that removes it
+     * @param refused counts a refused connection of a revoked application
+     */
+    public ApplicationService(
+            NodeSystem system,
+            Consensus consensus,
+            AgreedStates agreed,
+            List<Application> configured,
+            Function<Runnable, Runnable> subscribe,
+            Consumer<String> refused,
+            Clock clock) {
+        this.state = agreed.state(KIND);
+        this.clock = clock;
+        RegistrySource registry =
+                new RegistrySource(state, agreed.state(ClusterUpgrade.KIND), configured, consensus.self(), clock);
+        this.source = registry;
+        this.follower = new RegistryFollower(
+                () -> registry.read(TIMEOUT), registry.local(consensus), () -> isCutOff(consensus), refused);
+        this.revisions = new RevisionActor(system, KIND.name(), follower::reached);
+        this.unsubscribe = subscribe.apply(follower::mayHaveChanged);
+        follower.start();
+    }
+
+    /** Without a majority in any token group, all key leases have ended, and only public data can be served. */
+    private static boolean isCutOff(Consensus consensus) {
+        return IntStream.rangeClosed(1, consensus.tokenGroups()).allMatch(consensus::isWithoutMajority);
+    }
+
+    public AdmissionControl admission() {
+        return follower.admission();
+    }
+
+    /** The registry that is in effect on this node. Before the import, it has the entries of the file. Does not block. */
+    public ApplicationRegistry current() {
+        return follower.current();
+    }
+
+    /** Like {@link #current}, with every change that was acknowledged before this call. */
+    public ApplicationRegistry read() throws UnavailableException {
+        return source.read(TIMEOUT);
+    }
+
+    /** The applications that may use a key with these attributes, if they know the PIN. Does not block. */
+    public List<RegisteredApplication> permitted(SlotId slot, Attributes key) {
+        return current().applications().stream()
+                .filter(application -> application.policy().permits(Right.USE, slot, key))
+                .toList();
+    }
+
+    /** What {@link #change} would decide. Changes nothing. */
+    public static Decision check(ApplicationRegistry registry, ApplicationCommand command) {
+        return decide(registry, command, new Author("", 0));
+    }
+
+    private static Decision decide(ApplicationRegistry registry, ApplicationCommand command, Author author) {
+        return registry.isImported()
+                ? ApplicationMachine.decide(registry, command, author)
+                : new Decision.Refused(
+                        ApplicationMachine.Reason.CONFLICT,
+                        "Applications are read from the configuration files until the cluster is at level "
+                                + Feature.APPLICATION_REGISTRY.level() + ". Run 'craton-admin cluster upgrade'.");
+    }
+
+    /** Commits a change, and waits until every node has put it into effect or has had the time to. */
+    public Result change(ApplicationCommand command, String operator) throws UnavailableException {
+        Author author =
+                new Author(operator.substring(0, Math.min(operator.length(), MAX_AUTHOR_CHARS)), clock.millis());
+        ApplicationRegistry known = read();
+        Result result = known.isImported()
+                ? state.change(TIMEOUT, registry -> decided(registry, command, author))
+                : decided(known, command, author).answer();
+        return result instanceof Result.Changed(ApplicationRegistry registry, List<String> _)
+                ? new Result.Changed(registry, revisions.unconfirmed(registry.revision(), CONFIRMATION_TIMEOUT))
+                : result;
+    }
+
+    private static Change<ApplicationEvent, Result> decided(
+            ApplicationRegistry registry, ApplicationCommand command, Author author) {
+        return switch (decide(registry, command, author)) {
+            case Decision.Accepted(List<ApplicationEvent> events) ->
+                new Change<>(events, new Result.Changed(registry.afterAll(events), List.of()));
+            case Decision.Refused refused -> new Change<>(List.of(), new Result.Refused(refused));
+        };
+    }
+
+    @Override
+    public void close() {
+        unsubscribe.run();
+        follower.close();
+    }
+}

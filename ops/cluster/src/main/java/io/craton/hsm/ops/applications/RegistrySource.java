@@ -1,0 +1,116 @@
+package io.craton.hsm.ops.applications;
+
+import io.craton.hsm.actors.Consensus;
+import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.actors.agreed.AgreedState.Change;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.application.ApplicationCodec;
+import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.application.ApplicationMachine;
+import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.RegisteredApplication.Author;
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.gateway.Application;
+import io.craton.hsm.raft.GroupId;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the applications that are valid in the cluster: those of the configuration file until the cluster level enables
+ * the registry, and those of the registry afterwards. The first node to see that level imports its file. Thread-safe.
+ */
+final class RegistrySource {
+    private static final String AUTHOR = "configuration file";
+    private static final Logger LOG = LoggerFactory.getLogger(RegistrySource.class);
+
+    private final AgreedState<ApplicationRegistry, ApplicationEvent> state;
+    private final AgreedState<ClusterLevel, ClusterLevel.Raised> level;
+    private final List<Application> configured;
+    private final String node;
+    private final Clock clock;
+
+    /** The entries of the file, with revision 0. */
+    private final ApplicationRegistry file;
+
+    private final AtomicBoolean isFileReported = new AtomicBoolean();
+    private volatile boolean isEnabled;
+
+    RegistrySource(
+            AgreedState<ApplicationRegistry, ApplicationEvent> state,
+            AgreedState<ClusterLevel, ClusterLevel.Raised> level,
+            List<Application> configured,
+            String node,
+            Clock clock) {
+        this.state = state;
+        this.level = level;
+        this.configured = configured;
+        this.node = node;
+        this.clock = clock;
+        ApplicationRegistry entries = new ApplicationRegistry(
+                0, Application.imported(configured, new Author(AUTHOR, 0)), ApplicationRegistry.BLANK.fileDigest());
+        this.file = new ApplicationRegistry(
+                0, entries.applications(), Octets.wrap(Sha256.newDigest().digest(ApplicationCodec.encode(entries))));
+    }
+
+    /** What this node's replica has. It may be outdated. If it cannot be read, nobody is admitted. */
+    ApplicationRegistry local(Consensus consensus) {
+        try {
+            ApplicationRegistry registry = ApplicationRegistry.BLANK;
+            String id = consensus.residentId(GroupId.META.index(), ApplicationService.KIND.name());
+            for (Object stored : consensus.history(id)) {
+                registry =
+                        stored instanceof ApplicationEvent event ? registry.after(event) : (ApplicationRegistry) stored;
+            }
+            return registry.isImported() ? registry : file;
+        } catch (RuntimeException e) {
+            LOG.debug("cannot read the applications from the local replica: {}", e.toString());
+            return ApplicationRegistry.BLANK;
+        }
+    }
+
+    /**
+     * Includes every change that was acknowledged before the call. The level is read from the leader too: a node that has
+     * not learned it yet must not serve from its file.
+     */
+    ApplicationRegistry read(Duration timeout) throws UnavailableException {
+        if (!isEnabled && !Feature.APPLICATION_REGISTRY.isIn(level.read(timeout))) {
+            return file;
+        }
+        isEnabled = true;
+        ApplicationRegistry registry = state.refresh(timeout);
+        if (!registry.isImported()) {
+            return importFile(timeout);
+        }
+        if (!configured.isEmpty()
+                && !registry.fileDigest().equals(file.fileDigest())
+                && !isFileReported.getAndSet(true)) {
+            LOG.warn("ignoring gateway.applications: the cluster has already imported a different list; change"
+                    + " applications with 'craton-admin application', and remove the setting");
+        }
+        return registry;
+    }
+
+    private ApplicationRegistry importFile(Duration timeout) throws UnavailableException {
+        ApplicationEvent imported = new ApplicationEvent.Imported(
+                Application.imported(configured, new Author(AUTHOR + " of " + node, clock.millis())),
+                file.fileDigest());
+        if (!ApplicationMachine.fits(ApplicationRegistry.BLANK.after(imported))) {
+            if (!isFileReported.getAndSet(true)) {
+                LOG.error("gateway.applications is too large to be imported; shorten it and restart this node");
+            }
+            return file;
+        }
+        if (state.change(
+                timeout, now -> new Change<>(now.isImported() ? List.of() : List.of(imported), !now.isImported()))) {
+            LOG.info("imported gateway.applications; from now on, change applications with 'craton-admin application'");
+        }
+        return read(timeout);
+    }
+}

@@ -1,0 +1,19 @@
+package io.craton.hsm.gateway;
+
+import io.craton.hsm.actors.Peer;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.application.ResourceLimits;
+import io.craton.hsm.gateway.request.SlotSet;
+import java.util.Arrays;
+
+/**
+ * An admitted peer and what it may do.
+ *
+ * @param issued the slots to which its certificate restricts it
+ */
+record Admission(Peer peer, AccessPolicy policy, SlotSet issued, ResourceLimits limits) implements AllowList.Verdict {
+    /** Whether the sessions and tickets of {@code owner} belong to this peer. */
+    boolean continues(Peer owner) {
+        return Arrays.equals(peer.identity(), owner.identity());
+    }
+}

@@ -1,0 +1,16 @@
+package io.craton.hsm.gateway;
+
+import io.craton.hsm.gateway.request.SlotSet;
+
+/** What a connection proves about its process. The {@link AllowList} decides which application that is. */
+sealed interface ClientIdentity {
+    /** @param isOwnUser whether the process could open the socket with mode 0660 */
+    record Local(LocalUser user, boolean isOwnUser) implements ClientIdentity {}
+
+    /**
+     * The holder of a verified certificate.
+     *
+     * @param issued the slots that the certificate names
+     */
+    record Remote(String subject, String commonName, SlotSet issued, String address) implements ClientIdentity {}
+}
