@@ -165,7 +165,10 @@ static void log_rule(const struct ch_attempt *attempt, unsigned node) {
     }
     memcpy(name, sent.data, sent.size);
     if (strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") == sent.size) {
-        ch_log(&library->config, "%s: refused a call with 0x%x: key policy rule %s", ch_gateway_name(library, node), attempt->header.code, name);
+        static const char access[] = "access-";
+        bool denied = strncmp(name, access, sizeof access - 1) == 0;
+        ch_log(&library->config, "%s: refused a call with 0x%x: %s %s", ch_gateway_name(library, node), attempt->header.code,
+               denied ? "access denied:" : "key policy rule", denied ? name + sizeof access - 1 : name);
     }
 }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway;
 
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.StageClock;
@@ -277,8 +278,7 @@ final class Connection implements Runnable {
     }
 
     private void logRule(Request request, WireResult answer) throws IOException {
-        KeyRule rule = answer.rule();
-        if (rule != null) {
+        if (answer.rule() instanceof KeyRule rule) {
             service.refusals(rule)
                     .log(
                             request.getClass().getSimpleName() + " from " + client.description(),
@@ -349,11 +349,10 @@ final class Connection implements Runnable {
         progress.enter(Progress.Phase.WRITING);
         StageClock.pass(StageClock.Stage.ANSWERED);
         try {
-            KeyRule rule = answer.rule();
-            if (rule == null) {
+            Reason rule = answer.rule(); if (rule == null) {
                 Frames.write(out, replyHeader(to, answer), answer.receipts(), answer.body());
             } else {
-                Frames.writeRejection(out, replyHeader(to, answer), rule.label());
+                Frames.writeRejection(out, replyHeader(to, answer), rule.wireName());
             }
         } catch (IllegalArgumentException tooLong) {
             // The reply exceeds a protocol limit. This is our bug, not the client's.

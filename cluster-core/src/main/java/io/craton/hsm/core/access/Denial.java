@@ -1,12 +1,13 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.fault.Reason;
 import java.util.Locale;
 
 /**
- * Why an {@link AccessPolicy} refused a call. docs/concepts/access.md describes each reason. Denials are never
- * persisted or sent between nodes.
+ * Why an {@link AccessPolicy} refused a call. docs/concepts/access.md describes each reason. Denials are never sent
+ * between nodes.
  */
-public enum Denial {
+public enum Denial implements Reason {
     SLOT_NOT_GRANTED,
     OBJECT_NOT_GRANTED,
     USE_NOT_GRANTED,
@@ -23,7 +24,10 @@ public enum Denial {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public boolean isRateLimit() {
+    /** The prefix tells the client library that this is not a rule of the key policy. */
+@Override public String wireName() { return "access-" + label(); }
+
+public boolean isRateLimit() {
         return this == SIGNATURE_RATE_EXCEEDED || this == OPERATION_RATE_EXCEEDED;
     }
 

@@ -1,5 +1,7 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.access.Denial;
+import java.util.Optional;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
@@ -100,7 +102,8 @@ public final class RequestDispatcher {
             if (answer.code() == Ckr.DEVICE_ERROR && call.remainingNanos() == 0) {
                 deadlinesMissed.increment();
             }
-            return call.rules().violated().map(answer::naming).orElse(answer);
+            Optional<Denial> denial = call.access().denial();
+return denial.isPresent() ? answer.explaining(denial.get()) : call.rules().violated().map(answer::naming).orElse(answer);
         } catch (RuntimeException e) {
             failures.increment();
             LOG.error("a request of type {} failed", request.type(), e);

@@ -1,5 +1,7 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.object.rules.KeyRule;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param flags the {@link ReplyHeader} flags
  * @param stamp the token's version stamp, or 0 if there is no token
  * @param body null unless the code is CKR_OK
- * @param rule the key rule that rejected the request, if one did
+ * @param rule the key rule or denial that rejected the request, if the client may know it
  * @param receipts present if and only if the flags include {@link ReplyHeader#RECEIPT}
  */
 public record WireResult(
@@ -25,7 +27,7 @@ public record WireResult(
         int flags,
         long stamp,
         @Nullable Reply body,
-        @Nullable KeyRule rule,
+        @Nullable Reason rule,
         Wire.@Nullable ReceiptUpdate receipts) {
     /** An answer without a rule or receipts. */
     public WireResult(long code, int flags, long stamp, @Nullable Reply body) {
@@ -63,7 +65,10 @@ public record WireResult(
                 : this;
     }
 
-    WireResult with(Wire.ReceiptUpdate update) {
+    /** Adds the reason why the application's policy refused the request, unless that would reveal something. */
+WireResult explaining(Denial denial) { return code == Ckr.OK || denial.isConcealed() ? this : new WireResult(code, flags | ReplyHeader.RULE, stamp, body, denial, receipts); }
+
+WireResult with(Wire.ReceiptUpdate update) {
         return new WireResult(code, flags | ReplyHeader.RECEIPT, stamp, body, rule, update);
     }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The calls and rate limits of the applications on this node, by name. Thread-safe; only a new name takes a lock. */
 public final class ApplicationTraffic {
-    /** More than can be registered, so only the names of deleted applications fill it. Idle names are dropped first. */
+    /** Bounds the names, also those of deleted applications and of wildcards. Idle names are dropped first. */
     static final int MAX_APPLICATIONS = 2_048;
 
     private final Map<String, ApplicationMeter> meters = new ConcurrentHashMap<>();

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.object.rules;
 
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Fault;
 import java.util.Locale;
 
@@ -7,7 +8,7 @@ import java.util.Locale;
  * A rule that protects the value of a key, and the fault of a call that violates it. Several rules share a fault, so the logs name the rule.
  * docs/concepts/key-policy.md describes each one. Rules are never persisted or sent between nodes.
  */
-public enum KeyRule {
+public enum KeyRule implements Reason {
     // Rules of KeyPolicy.STRICT.
     WRAPPING_KEY_HAS_OTHER_USES(Fault.KEY_NOT_WRAPPABLE),
     WRAPPING_KEY_NOT_TRUSTED(Fault.KEY_NOT_WRAPPABLE),
@@ -43,7 +44,9 @@ public enum KeyRule {
         return fault;
     }
 
-    /** The name in logs and in the documentation, such as {@code key-gains-use}. */
+    @Override public String wireName() { return label(); }
+
+/** The name in logs and in the documentation, such as {@code key-gains-use}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
