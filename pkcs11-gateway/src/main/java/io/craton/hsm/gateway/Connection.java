@@ -1,10 +1,10 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.StageClock;
 import io.craton.hsm.core.audit.Caller;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.request.RequestContent;
@@ -349,7 +349,8 @@ final class Connection implements Runnable {
         progress.enter(Progress.Phase.WRITING);
         StageClock.pass(StageClock.Stage.ANSWERED);
         try {
-            Reason rule = answer.rule(); if (rule == null) {
+            Reason rule = answer.rule();
+            if (rule == null) {
                 Frames.write(out, replyHeader(to, answer), answer.receipts(), answer.body());
             } else {
                 Frames.writeRejection(out, replyHeader(to, answer), rule.wireName());

@@ -25,9 +25,12 @@ public enum Denial implements Reason {
     }
 
     /** The prefix tells the client library that this is not a rule of the key policy. */
-@Override public String wireName() { return "access-" + label(); }
+    @Override
+    public String wireName() {
+        return "access-" + label();
+    }
 
-public boolean isRateLimit() {
+    public boolean isRateLimit() {
         return this == SIGNATURE_RATE_EXCEEDED || this == OPERATION_RATE_EXCEEDED;
     }
 

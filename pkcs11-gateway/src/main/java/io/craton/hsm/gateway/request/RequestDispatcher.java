@@ -1,10 +1,9 @@
 package io.craton.hsm.gateway.request;
 
-import io.craton.hsm.core.access.Denial;
-import java.util.Optional;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SessionHandle;
@@ -12,6 +11,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -103,7 +103,9 @@ public final class RequestDispatcher {
                 deadlinesMissed.increment();
             }
             Optional<Denial> denial = call.access().denial();
-return denial.isPresent() ? answer.explaining(denial.get()) : call.rules().violated().map(answer::naming).orElse(answer);
+            return denial.isPresent()
+                    ? answer.explaining(denial.get())
+                    : call.rules().violated().map(answer::naming).orElse(answer);
         } catch (RuntimeException e) {
             failures.increment();
             LOG.error("a request of type {} failed", request.type(), e);

@@ -1,9 +1,9 @@
 package io.craton.hsm.gateway.request;
 
 import io.craton.hsm.core.access.Denial;
-import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
@@ -66,9 +66,13 @@ public record WireResult(
     }
 
     /** Adds the reason why the application's policy refused the request, unless that would reveal something. */
-WireResult explaining(Denial denial) { return code == Ckr.OK || denial.isConcealed() ? this : new WireResult(code, flags | ReplyHeader.RULE, stamp, body, denial, receipts); }
+    WireResult explaining(Denial denial) {
+        return code == Ckr.OK || denial.isConcealed()
+                ? this
+                : new WireResult(code, flags | ReplyHeader.RULE, stamp, body, denial, receipts);
+    }
 
-WireResult with(Wire.ReceiptUpdate update) {
+    WireResult with(Wire.ReceiptUpdate update) {
         return new WireResult(code, flags | ReplyHeader.RECEIPT, stamp, body, rule, update);
     }
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.core.object.rules;
 
-import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Reason;
 import java.util.Locale;
 
 /**
@@ -44,9 +44,12 @@ public enum KeyRule implements Reason {
         return fault;
     }
 
-    @Override public String wireName() { return label(); }
+    @Override
+    public String wireName() {
+        return label();
+    }
 
-/** The name in logs and in the documentation, such as {@code key-gains-use}. */
+    /** The name in logs and in the documentation, such as {@code key-gains-use}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
