@@ -9,19 +9,14 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.gateway.wire.Cka;
-import io.craton.hsm.gateway.wire.Ckf;
-import io.craton.hsm.gateway.wire.Ckk;
 import io.craton.hsm.gateway.wire.Ckm;
-import io.craton.hsm.gateway.wire.Cko;
 import io.craton.hsm.gateway.wire.Ckr;
-import io.craton.hsm.gateway.wire.Cks;
 import io.craton.hsm.gateway.wire.Cku;
 import io.craton.hsm.gateway.wire.Reply;
+import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
-import io.craton.hsm.gateway.wire.WireWriter;
-import io.craton.hsm.gateway.wire.ReplyHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,7 +34,8 @@ class GatewayGrantsIT {
     private static final Wire.MechanismUse CMAC = new Wire.MechanismUse(Ckm.AES_CMAC, Slice.EMPTY);
     private static final Wire.MechanismUse WRAP = new Wire.MechanismUse(Ckm.AES_KEY_WRAP, Slice.EMPTY);
 
-    private final AdmissionControl admission = new AdmissionControl(list(AccessPolicy.UNRESTRICTED), () -> true, () -> {});
+    private final AdmissionControl admission =
+            new AdmissionControl(list(AccessPolicy.UNRESTRICTED), () -> true, () -> {}, _ -> {});
 
     private RunningGateway gateway;
     private GatewayClient client;
@@ -51,7 +47,8 @@ class GatewayGrantsIT {
     void createKeys() throws IOException, GatewayStartException {
         gateway = RunningGateway.start(settings -> settings.withAdmission(admission));
         client = gateway.client();
-        session = client.get(new Request.OpenSession(0, true), Reply.OpenSession.class).session();
+        session = client.get(new Request.OpenSession(0, true), Reply.OpenSession.class)
+                .session();
         client.get(new Request.Login(session, Cku.USER, utf8("1234")), Reply.Login.class);
         foreign = client.get(generate("foreign"), Reply.GenerateKey.class).object();
         own = client.get(generate("own"), Reply.GenerateKey.class).object();
@@ -73,7 +70,9 @@ class GatewayGrantsIT {
         long missing = foreign + 1_000_000;
 
         assertThat(answers(foreign)).isEqualTo(answers(missing)).noneMatch(answer -> answer.code() == Ckr.OK);
-        assertThat(client.get(new Request.FindObjects(session, List.of(), 0, 100), Reply.FindObjects.class).handles()).containsExactly(own);
+        assertThat(client.get(new Request.FindObjects(session, List.of(), 0, 100), Reply.FindObjects.class)
+                        .handles())
+                .containsExactly(own);
         client.get(sign(own), Reply.Sign.class);
     }
 
@@ -101,9 +100,14 @@ class GatewayGrantsIT {
     @Test
     void seesASlotOnlyWhileItIsGranted() throws IOException {
         assertThat(slots()).containsExactly(0L);
-        for (Request request : List.of(new Request.TokenInfo(1), new Request.MechanismList(1), new Request.OpenSession(1, true), new Request.InitToken(1, utf8("87654321"), "taken"))) {
+        for (Request request : List.of(
+                new Request.TokenInfo(1),
+                new Request.MechanismList(1),
+                new Request.OpenSession(1, true),
+                new Request.InitToken(1, utf8("87654321"), "taken"))) {
             ReplyHeader header = client.ask(request).header();
-            assertThat(List.of(header.code(), (long) header.flags(), header.stamp())).containsExactly(Ckr.SLOT_ID_INVALID, 0L, 0L);
+            assertThat(List.of(header.code(), (long) header.flags(), header.stamp()))
+                    .containsExactly(Ckr.SLOT_ID_INVALID, 0L, 0L);
         }
 
         grant(Rates.UNLIMITED, "slot=1 keys=all");
@@ -115,7 +119,11 @@ class GatewayGrantsIT {
 
     @Test
     void isToldWhyAnOperationIsDeniedAndNotToTryAnotherNode() throws IOException {
-        for (Request request : List.of(generate("own"), new Request.DestroyObject(session, own), new Request.Login(session, Cku.SO, utf8("87654321")), new Request.SetPin(session, utf8("1234"), utf8("5678")))) {
+        for (Request request : List.of(
+                generate("own"),
+                new Request.DestroyObject(session, own),
+                new Request.Login(session, Cku.SO, utf8("87654321")),
+                new Request.SetPin(session, utf8("1234"), utf8("5678")))) {
             ReplyHeader header = client.ask(request).header();
             assertThat(header.code()).isEqualTo(Ckr.ACTION_PROHIBITED);
             assertThat(header.flags()).isEqualTo(ReplyHeader.RULE);
@@ -132,15 +140,27 @@ class GatewayGrantsIT {
     }
 
     private List<Long> slots() throws IOException {
-        return client.get(new Request.SlotList(), Reply.SlotList.class).slots().stream().map(Wire.SlotEntry::slot).toList();
+        return client.get(new Request.SlotList(), Reply.SlotList.class).slots().stream()
+                .map(Wire.SlotEntry::slot)
+                .toList();
     }
 
     private void grant(Rates rates, String... grants) {
-        admission.replace(list(new AccessPolicy(Arrays.stream(grants).map(Grant::parse).toList(), rates)));
+        admission.replace(
+                list(new AccessPolicy(Arrays.stream(grants).map(Grant::parse).toList(), rates)));
     }
 
     private static AllowList list(AccessPolicy policy) {
-        return new AllowList(List.of(new RegisteredApplication("hostile", 1, "", List.of(new Credential.UnixUser(System.getProperty("user.name"))), List.of(), policy, ResourceLimits.DEFAULT, false, new RegisteredApplication.Author("test", 0))));
+        return new AllowList(List.of(new RegisteredApplication(
+                "hostile",
+                1,
+                "",
+                List.of(new Credential.UnixUser(System.getProperty("user.name"))),
+                List.of(),
+                policy,
+                ResourceLimits.DEFAULT,
+                false,
+                new RegisteredApplication.Author("test", 0))));
     }
 
     private Request generate(String label) {
@@ -152,7 +172,8 @@ class GatewayGrantsIT {
                 .flag(Cka.SENSITIVE, false)
                 .flag(Cka.EXTRACTABLE, true)
                 .text(Cka.LABEL, label);
-        return new Request.GenerateKey(session, new Wire.MechanismUse(Ckm.AES_KEY_GEN, Slice.EMPTY), template.attributes());
+        return new Request.GenerateKey(
+                session, new Wire.MechanismUse(Ckm.AES_KEY_GEN, Slice.EMPTY), template.attributes());
     }
 
     private Request sign(long key) {

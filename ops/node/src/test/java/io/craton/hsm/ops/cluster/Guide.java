@@ -22,6 +22,7 @@ record Guide(ProgramHost host, String text) {
 
     static final String CHECK = "Check that it works";
 
+    private static final String ADMIN = "craton-admin ";
     private static final Path PAGES = Repository.resolve("docs/integrate");
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
@@ -62,6 +63,15 @@ record Guide(ProgramHost host, String text) {
             writeFile(block);
         }
         return host.start("bash", "-euc", blocks.getLast().group(2));
+    }
+
+    /** The commands of a section that an operator runs, without the name of the program. */
+    List<String> adminCommands(String heading) {
+        return blocks(heading).stream()
+                .flatMap(block -> block.group(2).lines())
+                .filter(line -> line.startsWith(ADMIN))
+                .map(line -> line.substring(ADMIN.length()))
+                .toList();
     }
 
     private List<MatchResult> blocks(String heading) {

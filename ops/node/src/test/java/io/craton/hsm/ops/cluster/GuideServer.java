@@ -26,6 +26,7 @@ record GuideServer(Guide guide, Process process) {
                 .with("443", port)
                 .with("listen " + port + " ssl", "listen " + port + " ssl reuseport");
         guide.follow(Guide.SET_UP);
+        host.grants().keepOnlyUse(guide);
         return new GuideServer(
                 guide,
                 host.startService(
@@ -46,12 +47,14 @@ record GuideServer(Guide guide, Process process) {
                 .with("accept = 993", "accept = " + port)
                 .with("127.0.0.1:993", "127.0.0.1:" + port);
         guide.follow(Guide.SET_UP);
+        host.grants().keepOnlyUse(guide);
         return new GuideServer(guide, host.start("/usr/bin/stunnel4", host.root() + "/etc/stunnel/mail.conf"));
     }
 
     static GuideServer java(ProgramHost host) throws IOException {
         Guide guide = host.guide("java.md").with("8443", FreePorts.take());
         guide.follow(Guide.SET_UP);
+        host.grants().keepOnlyUse(guide);
         return new GuideServer(guide, guide.start("Serve TLS"));
     }
 

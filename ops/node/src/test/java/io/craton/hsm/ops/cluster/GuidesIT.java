@@ -46,6 +46,7 @@ class GuidesIT {
     @AfterEach
     void stopServers() throws InterruptedException {
         host.stop();
+        host.grants().removeAll();
     }
 
     private static Guide guide(String page) throws IOException {
@@ -92,11 +93,23 @@ class GuidesIT {
     }
 
     @Test
-    void opensslCreatesRequestsAndSignatures() throws IOException {
+    void opensslCreatesRequestsAndSignaturesWithItsOnlyKey() throws IOException {
         Guide guide = guide("openssl.md");
         guide.follow(SET_UP);
+        host.grants().keepOnlyUse(guide);
         guide.follow("Use a key");
         assertThat(guide.follow(CHECK)).contains("verify OK", "Verified OK");
+        assertThat(Guide.read(host, "README.md").follow("Check the connection")).contains(cluster.token());
+        // The token also has the keys of the other guides.
+        String tool = "pkcs11-tool --module " + cluster.module() + " --login --pin $(cat etc/craton-hsm/user.pin) ";
+        assertThat(host.run(tool + "--list-objects").lines().filter(line -> line.contains("label:")))
+                .hasSize(2)
+                .allMatch(line -> line.endsWith(" signer"));
+        assertThat(host.run("""
+                cp etc/craton-hsm/client.conf etc/craton-hsm/logging.conf
+                echo 'log = stderr' >>etc/craton-hsm/logging.conf
+                ! CRATON_HSM_CONFIG=$PWD/etc/craton-hsm/logging.conf %s --delete-object --type privkey --id 04 2>&1
+                """.formatted(tool))).contains("access denied: destroy-not-granted");
     }
 
     @Test
@@ -119,6 +132,7 @@ class GuidesIT {
         Guide guide = packaged.guide("openssh.md").with("ssh -o", "ssh -F ssh_config -o");
         assertThat(guide.follow("Log in with a key of the token")).contains("ecdsa-sha2-nistp256");
         guide.follow("Certify keys of users");
+        host.grants().keepOnlyUse(guide);
         assertThat(guide.follow(CHECK)).contains("logged in");
     }
 

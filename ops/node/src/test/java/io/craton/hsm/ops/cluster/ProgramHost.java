@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.craton.hsm.core.Repository;
@@ -41,30 +40,35 @@ final class ProgramHost {
     private final TestCluster cluster;
     private final Path root;
     private final List<Process> servers;
+    private final GuideGrants grants;
 
     /** Precedes every command. Empty unless the package's files are mounted at their real paths. */
     private final List<String> namespace;
 
-    private ProgramHost(TestCluster cluster, Path root, List<Process> servers, List<String> namespace) {
+    private ProgramHost(
+            TestCluster cluster, Path root, List<Process> servers, GuideGrants grants, List<String> namespace) {
         this.cluster = cluster;
         this.root = root;
         this.servers = servers;
+        this.grants = grants;
         this.namespace = namespace;
     }
 
     /** Creates a host with the module and its files installed as {@code docs/integrate} expects. */
     static ProgramHost prepared(TestCluster cluster, Path root, String application) throws IOException {
-        ProgramHost host = new ProgramHost(cluster, root, new ArrayList<>(), List.of());
+        GuideGrants grants = new GuideGrants(AdminProgram.demo(cluster, root), application);
+        ProgramHost host = new ProgramHost(cluster, root, new ArrayList<>(), grants, List.of());
         // Must be accessible to the programs' user accounts.
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createDirectory(root.resolve("etc"));
         Files.writeString(root.resolve("etc/pin.line"), Files.readString(cluster.pinFile()) + "\n");
-        // NSS and OpenSSH open sessions and try the PIN on every token that they see.
-        cluster.craton("client-certificate", "--slots", String.valueOf(cluster.slot()), application);
+        cluster.craton("client-certificate", application);
         Path client = cluster.home().resolve("applications").resolve(application);
         host.run("cp " + client + "/* " + cluster.pinFile() + " .");
         host.installClientPackage();
-        assertThat(host.guide("README.md").follow("Before you begin")).contains(cluster.token());
+        Guide preparations = Guide.read(host, "README.md");
+        preparations.follow("Before you begin");
+        grants.register(preparations);
         return host;
     }
 
@@ -89,7 +93,7 @@ final class ProgramHost {
                 .collect(Collectors.joining());
         String option = System.getProperty("user.name").equals("root") ? "--mount" : "-rm";
         ProgramHost host = new ProgramHost(
-                cluster, root, servers, List.of("unshare", option, "sh", "-ec", mounts + "exec \"$@\"", "sh"));
+                cluster, root, servers, grants, List.of("unshare", option, "sh", "-ec", mounts + "exec \"$@\"", "sh"));
         Process trial = host.start("true");
         assumeTrue(
                 trial.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS) && trial.exitValue() == 0,
@@ -101,8 +105,15 @@ final class ProgramHost {
         return Stream.concat(namespace.stream(), Stream.of(command)).toArray(String[]::new);
     }
 
+    /** Reads a guide, and grants the application what the guide asks for. */
     Guide guide(String page) throws IOException {
-        return Guide.read(this, page);
+        Guide guide = Guide.read(this, page);
+        grants.add(guide);
+        return guide;
+    }
+
+    GuideGrants grants() {
+        return grants;
     }
 
     Path root() {

@@ -1,0 +1,54 @@
+package io.craton.hsm.ops.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Plays the operator of {@code docs/integrate}, who registers one application and grants what each guide prints. */
+final class GuideGrants {
+    private static final String HEADING = "Grant access";
+
+    private final AdminProgram admin;
+    private final String application;
+    private final Set<String> granted = new LinkedHashSet<>();
+
+    GuideGrants(AdminProgram admin, String application) {
+        this.admin = admin;
+        this.application = application;
+    }
+
+    void register(Guide preparations) {
+        commands(preparations, "Register the application").forEach(admin::doneWhenAvailable);
+    }
+
+    void add(Guide guide) {
+        for (String grant : commands(guide, HEADING)) {
+            admin.doneWhenAvailable(grant);
+            granted.add(grant);
+        }
+    }
+
+    void keepOnlyUse(Guide guide) {
+        commands(guide, HEADING).forEach(grant -> admin.doneWhenAvailable(ungrant(grant) + " --allow create"));
+    }
+
+    /** Keeps the next guide from relying on the grants of earlier ones. */
+    void removeAll() {
+        granted.forEach(grant -> admin.doneWhenAvailable(ungrant(grant)));
+        granted.clear();
+    }
+
+    private List<String> commands(Guide guide, String heading) {
+        List<String> commands = guide.adminCommands(heading);
+        assertThat(commands).isNotEmpty();
+        return commands.stream()
+                .map(command -> command.replaceFirst(" www\\b", " " + application))
+                .toList();
+    }
+
+    private static String ungrant(String grant) {
+        return grant.replaceFirst(" grant ", " ungrant ").replaceFirst(" --allow \\S+", "");
+    }
+}
