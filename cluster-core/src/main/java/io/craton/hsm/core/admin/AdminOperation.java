@@ -186,6 +186,21 @@ public enum AdminOperation {
     // Tokens and applications
     TOKEN_LIST("token.list", GET, "/api/v1/slots", VIEW_STATUS, "List all slots and their tokens"),
     TOKEN_SHOW("token.show", GET, "/api/v1/slots/{slot}", VIEW_STATUS, "Show a slot and its token"),
+    TOKEN_CREATE(
+            "token.create",
+            POST,
+            "/api/v1/tokens",
+            MANAGE_TOKENS,
+            "Create a token with both PINs in an empty slot",
+            Trait.APPROVAL,
+            Trait.SECRET),
+    TOKEN_RENAME(
+            "token.rename",
+            PUT,
+            "/api/v1/slots/{slot}/label",
+            MANAGE_TOKENS,
+            "Change the label of a token",
+            Trait.APPROVAL),
     TOKEN_INIT(
             "token.init",
             POST,
@@ -194,12 +209,20 @@ public enum AdminOperation {
             "Initialise a token, which destroys all its objects",
             Trait.APPROVAL,
             Trait.SECRET),
+    TOKEN_FORCE_INIT(
+            "token.force-init",
+            POST,
+            "/api/v1/slots/{slot}/force-init",
+            MANAGE_TOKENS,
+            "Initialise a token without its SO PIN, which destroys all its objects",
+            Trait.APPROVAL,
+            Trait.SECRET),
     TOKEN_DESTROY(
             "token.destroy",
             POST,
             "/api/v1/slots/{slot}/blank",
             MANAGE_TOKENS,
-            "Destroy a token and all its objects without the SO PIN",
+            "Delete a token with all its objects and grants, without the SO PIN",
             Trait.APPROVAL),
     PIN_RESET(
             "pin.reset",
@@ -209,6 +232,13 @@ public enum AdminOperation {
             "Set and unlock the user PIN (requires the SO PIN)",
             Trait.APPROVAL,
             Trait.SECRET),
+    PIN_SET_POLICY(
+            "pin.set-policy",
+            PUT,
+            "/api/v1/slots/{slot}/pin-policy",
+            MANAGE_TOKENS,
+            "Set the minimum length of new PINs of a token",
+            Trait.APPROVAL),
     PIN_UNLOCK(
             "pin.unlock",
             POST,

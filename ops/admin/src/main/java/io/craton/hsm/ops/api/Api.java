@@ -64,6 +64,7 @@ public final class Api {
                         new OperatorResource(node).routes(),
                         new ApprovalResource(node).routes(),
                         new SlotResource(node).routes(),
+                        new TokenResource(node).routes(),
                         new RecoveryResource(node).routes(),
                         new RegistryResource(node).routes(),
                         new ApplicationResource(node).routes(),

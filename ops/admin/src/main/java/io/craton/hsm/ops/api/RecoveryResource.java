@@ -47,7 +47,12 @@ final class RecoveryResource {
                                 Done.class,
                                 call -> inSlot(call, slot -> blank(slot, call)))
                         .describedBy(call -> TokenWords.describe(
-                                access, call, token -> "Delete " + token.name() + ": " + token.loss())));
+                                access,
+                                call,
+                                token -> "Delete " + token.name() + ": " + token.loss()
+                                        + TokenWords.clause(
+                                                "removes the grants of",
+                                                token.token().grants().named()))));
     }
 
     private RouteResult<Done> unlock(SlotId slot, ApiCall<UnlockRequest> call) {
@@ -67,7 +72,38 @@ final class RecoveryResource {
     }
 
     private RouteResult<Done> blank(SlotId slot, ApiCall<BlankRequest> call) {
-        return change(call, (admin, by) -> admin.blankToken(slot, call.request().serial(), by, call.deadlineNanos()));
+        String serial = call.request().serial();
+        return new SlotReader(access).token(slot, call).then(token -> {
+            if (!token.initialized()) {
+                return RouteResult.of(Done.DONE);
+            }
+            if (!serial.equals(token.serial()) || token.sessions() > 0) {
+                return refused(serial.equals(token.serial()) ? Fault.SESSION_EXISTS : Fault.ARGUMENTS_BAD);
+            }
+            // The grants go first: after a crash in between, they must not remain for the next token.
+            return new TokenApplications(access)
+                    .withdraw(slot, call)
+                    .then(_ -> destroy(slot, serial, token.grants(), call));
+        });
+    }
+
+    private RouteResult<Done> destroy(SlotId slot, String serial, SlotGrants withdrawn, ApiCall<?> call) {
+        RouteResult<Done> result =
+                change(call, (admin, by) -> admin.blankToken(slot, serial, by, call.deadlineNanos()));
+        return result instanceof RouteResult.Refused<Done>(Problem problem)
+                        && !withdrawn.named().isEmpty()
+                ? new RouteResult.Refused<>(new Problem(
+                        problem.type(),
+                        problem.title(),
+                        problem.status(),
+                        problem.detail() + " The grants for this slot have already been removed.",
+                        null,
+                        problem.fault()))
+                : result;
+    }
+
+    static <R> RouteResult<R> refused(Fault fault) {
+        return new RouteResult.Refused<>(Problem.of(fault, detail(fault)));
     }
 
     private RouteResult<Done> change(
@@ -77,8 +113,7 @@ final class RecoveryResource {
                 hsm -> ServingNode.admin(access, admin -> switch (change.apply(
                         admin, new OperatorApplication(hsm, call.caller().id()).request())) {
                     case Outcome.Done<Outcome.Unit> _ -> RouteResult.of(Done.DONE);
-                    case Outcome.Refused<Outcome.Unit>(Fault fault) ->
-                        new RouteResult.Refused<>(Problem.of(fault, detail(fault)));
+                    case Outcome.Refused<Outcome.Unit>(Fault fault) -> refused(fault);
                 }));
     }
 
@@ -86,6 +121,7 @@ final class RecoveryResource {
         return switch (fault) {
             case SESSION_EXISTS -> "Applications have sessions open with this token; close or evict them first.";
             case ARGUMENTS_BAD -> "The serial number does not match the token in this slot.";
+            case ACTION_PROHIBITED -> "Another request has just changed the token in this slot. Try again.";
             case FUNCTION_NOT_SUPPORTED ->
                 "This operation requires cluster feature level " + Feature.TOKEN_RECOVERY.level()
                         + ". To raise the level, run 'craton-admin cluster upgrade'.";

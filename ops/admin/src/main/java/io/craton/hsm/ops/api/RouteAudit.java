@@ -70,7 +70,13 @@ public final class RouteAudit {
 
     private static Act act(Route<?, ?> route, ApiCall<? extends Record> call) {
         Act act = Act.of(route.operation().id()).with(details(call.parameters()));
-        return call.request() instanceof Route.OnRecord ? act.with(details(RequestText.fields(call.request()))) : act;
+        return call.request() instanceof Route.OnRecord ? act.with(details(withoutSecrets(call.request()))) : act;
+    }
+
+    private static Map<String, Object> withoutSecrets(Record request) {
+        Map<String, Object> fields = RequestText.fields(request);
+        fields.values().removeIf(Pin.class::isInstance);
+        return fields;
     }
 
     private static List<Act.Detail> details(Map<String, ?> values) {

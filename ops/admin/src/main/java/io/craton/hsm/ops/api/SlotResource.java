@@ -2,8 +2,6 @@ package io.craton.hsm.ops.api;
 
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
-import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -11,56 +9,49 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.api.Route.Done;
 import io.craton.hsm.ops.api.Route.Nothing;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 
 /** Slots and tokens. */
 final class SlotResource {
-    private static final int MAX_LABEL_BYTES = 32;
-
-    /** The total time allowed for listing all slots. */
-    private static final long SLOT_NANOS = 3_000_000_000L;
-
     record Slots(List<SlotView> slots) {}
 
-    record InitRequest(String label, Pin soPin) {}
+    record InitRequest(String label, Pin soPin) implements Route.OnRecord {}
 
     record UserPinRequest(Pin soPin, Pin newPin) {}
 
     private final NodeAccess access;
+    private final SlotReader slots;
 
     SlotResource(NodeAccess access) {
         this.access = access;
+        this.slots = new SlotReader(access);
     }
 
     List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.TOKEN_LIST, Nothing.class, Slots.class, this::all),
+                new Route<>(
+                        AdminOperation.TOKEN_LIST,
+                        Nothing.class,
+                        Slots.class,
+                        call -> slots.all(call).then(all -> RouteResult.of(new Slots(all)))),
                 new Route<>(
                         AdminOperation.TOKEN_SHOW,
                         Nothing.class,
                         SlotView.class,
-                        call -> inSlot(call, slot -> ServingNode.admin(access, admin -> one(admin, slot, call)))),
+                        call -> inSlot(call, slot -> slots.one(slot, call))),
                 new Route<>(
                                 AdminOperation.TOKEN_INIT,
                                 InitRequest.class,
                                 Done.class,
-                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> init(hsm, slot, call))))
+                                call -> inSlot(call, slot -> init(slot, call)))
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
-                                token -> "Initialise " + token.name() + " with the label "
-                                        + ChangeSummary.quote(call.request().label()) + ": " + token.loss())),
+                                token -> describeInit(token, call.request().label()))),
                 new Route<>(
                                 AdminOperation.PIN_RESET,
                                 UserPinRequest.class,
@@ -77,50 +68,32 @@ final class SlotResource {
         return Parameters.slot(call.parameter("slot")).map(next).orElseGet(() -> Parameters.noSuch("slot"));
     }
 
-    private static RouteResult<SlotView> one(AdminService admin, SlotId slot, ApiCall<Nothing> call) {
-        return RouteResult.of(admin.token(slot, call.deadlineNanos()), SlotView::of);
+    private static String describeInit(TokenWords token, String label) {
+        return "Initialise " + token.name()
+                + (label.equals(token.label()) ? "" : " with the label " + ChangeSummary.quote(label))
+                + (token.token().initialized() ? ": " + token.loss() : "");
     }
 
-    /** Queries all slots in parallel, so that unresponsive leaders cost only one timeout. */
-    private RouteResult<Slots> all(ApiCall<Nothing> call) {
-        Optional<AdminService> admin = access.admin();
-        Optional<HsmService> hsm = access.hsm();
-        if (admin.isEmpty() || hsm.isEmpty()) {
-            return ServingNode.unavailable();
-        }
-        long deadline = Math.min(call.deadlineNanos(), System.nanoTime() + SLOT_NANOS);
-        List<Future<SlotView>> responses = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < hsm.get().slots(); i++) {
-                SlotId slot = new SlotId(i);
-                Callable<SlotView> query = () -> switch (admin.get().token(slot, deadline)) {
-                    case Outcome.Done<TokenDescription>(var token) -> SlotView.of(token);
-                    case Outcome.Refused<TokenDescription> _ -> SlotView.silent(slot.value());
-                };
-                responses.add(threads.submit(query));
-            }
-        }
-        return RouteResult.of(
-                new Slots(responses.stream().map(SlotResource::result).toList()));
+    /** The refusal of a new PIN that is too short or too long. */
+    static Problem wrongLength(int minPinBytes) {
+        return Problem.of(
+                Fault.PIN_LEN_RANGE,
+                "A new PIN must have " + minPinBytes + " to " + TokenLimits.MAX_PIN_BYTES + " bytes.");
     }
 
-    private static SlotView result(Future<SlotView> done) {
-        try {
-            return done.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("failed to query a slot", e.getCause());
-        }
+    private RouteResult<Done> refused(Fault fault, String detail, SlotId slot, ApiCall<?> call) {
+        return fault == Fault.PIN_LEN_RANGE
+                ? slots.token(slot, call).then(token -> new RouteResult.Refused<>(wrongLength(token.minPinLength())))
+                : new RouteResult.Refused<>(Problem.of(fault, detail));
+    }
+
+    private RouteResult<Done> init(SlotId slot, ApiCall<InitRequest> call) {
+        return slots.one(slot, call).then(_ -> slots.all(call)).then(all -> TokenLabels.check(call.request().label(), slot.value(), all))
+                .then(_ -> ServingNode.hsm(access, hsm -> init(hsm, slot, call)));
     }
 
     private RouteResult<Done> init(HsmService hsm, SlotId slot, ApiCall<InitRequest> call) {
         String label = call.request().label();
-        if (label.getBytes(StandardCharsets.UTF_8).length > MAX_LABEL_BYTES) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "The label must not exceed " + MAX_LABEL_BYTES + " bytes.");
-        }
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
         Secret soPin = call.request().soPin().into(hsm.secrets());
         Outcome<Outcome.Unit> done =
@@ -128,7 +101,7 @@ final class SlotResource {
         if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
             // The token keeps state for an application that tried a PIN until the application leaves.
             caller.leave(access, slot, call.deadlineNanos());
-            return new RouteResult.Refused<>(Problem.of(fault, initDetail(fault)));
+            return refused(fault, initDetail(fault), slot, call);
         }
         return RouteResult.of(Done.DONE);
     }
@@ -156,7 +129,9 @@ final class SlotResource {
                             caller.next(call.deadlineNanos()),
                             new HsmRequest.InitPin(
                                     session, call.request().newPin().into(hsm.secrets())))));
-            return RouteResult.of(done, _ -> Done.DONE);
+            return done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+                    ? refused(fault, Problem.of(fault).detail(), slot, call)
+                    : RouteResult.of(Done.DONE);
         } finally {
             if (opened.isDone()) {
                 caller.leave(access, slot, call.deadlineNanos());

@@ -1,9 +1,17 @@
 package io.craton.hsm.ops.api;
 
+import static io.craton.hsm.ops.api.ChangeSummary.count;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.TokenView.PinStanding;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenDetails;
+import io.craton.hsm.actors.admin.TokenDetails.PinStatus;
+import io.craton.hsm.core.id.OwnerId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 public record SlotView(int slot, boolean answers, @Nullable Token token) {
     /**
      * @param objects token objects, private ones included
-     * @param logins applications that are logged in
+     * @param keys the secret and private keys among them; absent until the cluster's feature level supports it
+     * @param contents the objects in words, for example "41 keys and 3 other objects"; empty if there are none
+     * @param applications processes that use the token
+     * @param logins processes that are logged in
+     * @param minPinLength of new PINs, in bytes
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Token(
@@ -24,19 +36,48 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
             @Nullable String serial,
             int objects,
             int privateObjects,
+            @Nullable Integer keys,
+            String contents,
             int applications,
             int sessions,
             int readWriteSessions,
             int maxSessions,
             int logins,
+            int minPinLength,
             Pin userPin,
-            Pin soPin) {}
+            Pin soPin,
+            SlotGrants grants) {}
 
-    /** @param failures failed attempts since the last successful login */
-    public record Pin(boolean set, int failures, boolean locked) {}
+    /**
+     * @param failures failed attempts since the last successful login
+     * @param locked for everyone, until an operator unlocks it
+     * @param attemptsLeft until it is locked for everyone; absent until the cluster's feature level supports it
+     * @param owners the applications and operators with failed attempts since their last successful login
+     * @param words the state, for people
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Pin(
+            boolean set,
+            int failures,
+            boolean locked,
+            @Nullable Integer attemptsLeft,
+            List<PinOwner> owners,
+            String words) {}
 
-    static SlotView of(TokenDescription description) {
+    /**
+     * @param attemptsLeft 0 if the PIN is locked for this owner
+     * @param delayMillis the time until the owner's next attempt is checked
+     */
+    public record PinOwner(String name, int failures, int attemptsLeft, long delayMillis) {}
+
+    /** @param details empty until the cluster's feature level supports them */
+    static SlotView of(
+            TokenDescription description,
+            Optional<TokenDetails> details,
+            SlotGrants grants,
+            Function<OwnerId, String> names) {
         TokenView view = description.view();
+        Optional<Integer> keys = details.map(TokenDetails::keys);
         return new SlotView(
                 view.slot().value(),
                 true,
@@ -46,16 +87,62 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
                         view.initialized() ? view.serial() : null,
                         description.objects(),
                         description.privateObjects(),
+                        keys.orElse(null),
+                        contents(description.objects(), keys.orElse(0)),
                         description.applications(),
                         view.sessions(),
                         view.readWriteSessions(),
                         view.maxSessions(),
                         description.logins(),
-                        new Pin(
+                        view.minPinBytes(),
+                        pin(
                                 view.userPinInitialized(),
                                 description.userPinFailures(),
-                                view.userPin() == PinStanding.LOCKED),
-                        new Pin(view.initialized(), description.soPinFailures(), view.soPin() == PinStanding.LOCKED)));
+                                view.userPin(),
+                                details.map(TokenDetails::userPin),
+                                names),
+                        pin(
+                                view.initialized(),
+                                description.soPinFailures(),
+                                view.soPin(),
+                                details.map(TokenDetails::soPin),
+                                names),
+                        grants));
+    }
+
+    private static String contents(int objects, int keys) {
+        if (keys == 0) {
+            return objects == 0 ? "" : count(objects, "object");
+        }
+        return count(keys, "key") + (objects == keys ? "" : " and " + count(objects - keys, "other object"));
+    }
+
+    private static Pin pin(
+            boolean set,
+            int failures,
+            PinStanding standing,
+            Optional<PinStatus> status,
+            Function<OwnerId, String> names) {
+        boolean locked = standing == PinStanding.LOCKED;
+        Integer left = status.filter(_ -> set).map(PinStatus::triesLeft).orElse(null);
+        List<PinOwner> owners = status.stream()
+                .flatMap(it -> it.owners().stream())
+                .map(it -> new PinOwner(names.apply(it.owner()), it.failures(), it.triesLeft(), it.delayMillis()))
+                .toList();
+        return new Pin(set, failures, locked, left, owners, set ? words(failures, locked, left, owners) : "not set");
+    }
+
+    private static String words(int failures, boolean locked, @Nullable Integer left, List<PinOwner> owners) {
+        if (locked) {
+            return "locked until an operator unlocks it";
+        }
+        String overall =
+                failures == 0 ? "set" : count(failures, "failed attempt") + (left == null ? "" : ", " + left + " left");
+        List<String> lockedFor = owners.stream()
+                .filter(owner -> owner.attemptsLeft() == 0)
+                .map(PinOwner::name)
+                .toList();
+        return lockedFor.isEmpty() ? overall : overall + "; locked for " + String.join(", ", lockedFor);
     }
 
     static SlotView silent(int slot) {

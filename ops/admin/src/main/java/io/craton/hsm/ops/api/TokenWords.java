@@ -3,12 +3,17 @@ package io.craton.hsm.ops.api;
 import static io.craton.hsm.ops.api.ChangeSummary.count;
 import static io.craton.hsm.ops.api.ChangeSummary.quote;
 
-import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Describes changes of a token for approvers. The approval is valid only for the token that is in the slot now. */
-record TokenWords(TokenDescription token) {
+record TokenWords(int slot, SlotView.Token token) {
+    /** Keeps a description within the size limit of a request. */
+    private static final int MAX_NAMES = 5;
+
     /** For a route with the path variable {@code slot}. */
     static RouteResult<ChangeSummary> describe(NodeAccess node, ApiCall<?> call, Function<TokenWords, String> words) {
         return SlotResource.inSlot(call, slot -> describe(node, slot, call, words));
@@ -24,24 +29,47 @@ record TokenWords(TokenDescription token) {
 
     static RouteResult<ChangeSummary> describe(
             NodeAccess node, SlotId slot, ApiCall<?> call, Function<TokenWords, String> words) {
-        return ServingNode.admin(
-                node,
-                admin -> RouteResult.of(
-                        admin.token(slot, call.deadlineNanos()),
-                        token -> ChangeSummary.of(words.apply(new TokenWords(token)))
-                                .basedOn(token.view().serial())));
+        return new SlotReader(node).token(slot, call).then(token -> new TokenWords(slot.value(), token).summary(words));
+    }
+
+    RouteResult<ChangeSummary> summary(Function<TokenWords, String> words) {
+        return RouteResult.of(ChangeSummary.of(words.apply(this)).basedOn(serial()));
+    }
+
+    SlotId id() {
+        return new SlotId(slot);
+    }
+
+    /** Empty for an empty slot. */
+    String serial() {
+        return Objects.requireNonNullElse(token.serial(), "");
+    }
+
+    String label() {
+        return Objects.requireNonNullElse(token.label(), "");
     }
 
     /** For example {@code token "payments" (slot 1)}. */
     String name() {
-        int slot = token.view().slot().value();
-        return token.view().initialized()
-                ? "token " + quote(token.view().label()) + " (slot " + slot + ")"
-                : "the empty slot " + slot;
+        return token.initialized() ? "token " + quote(label()) + " (slot " + slot + ")" : "the empty slot " + slot;
     }
 
     /** What is lost with the token. */
     String loss() {
-        return token.objects() == 0 ? "it has no objects" : "destroys " + count(token.objects(), "object");
+        return token.contents().isEmpty() ? "it has no objects" : "destroys " + token.contents();
+    }
+
+    /** A clause about applications, such as {@code ; loses access: "web"}; empty if there are none. */
+    static String clause(String what, List<String> names) {
+        return names.isEmpty()
+                ? ""
+                : "; " + what + " "
+                        + names.stream()
+                                .limit(MAX_NAMES)
+                                .map(ChangeSummary::quote)
+                                .collect(Collectors.joining(", "))
+                        + (names.size() > MAX_NAMES
+                                ? " and " + count(names.size() - MAX_NAMES, "other application")
+                                : "");
     }
 }

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.admin.DrainAnswer;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.admin.MembersAnswer;
 import io.craton.hsm.actors.admin.NewNode;
+import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Group;
@@ -15,6 +16,7 @@ import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.Page;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.fault.Fault;
@@ -24,6 +26,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.TokenCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +40,8 @@ final class FakeAdmin implements AdminService {
     private static final SlotId LEADERLESS = new SlotId(1);
 
     private final AdminService real;
+    volatile boolean allSlotsAnswer;
+    volatile boolean upgraded = true;
 
     FakeAdmin(InMemoryNode node) {
         this.real = node.admin();
@@ -119,7 +124,7 @@ final class FakeAdmin implements AdminService {
 
     @Override
     public Outcome<TokenDescription> token(SlotId slot, long deadlineNanos) {
-        return slot.equals(LEADERLESS) ? Outcome.refused(Fault.DEVICE_ERROR) : real.token(slot, deadlineNanos);
+        return isLeaderless(slot) ? Outcome.refused(Fault.DEVICE_ERROR) : real.token(slot, deadlineNanos);
     }
 
     @Override
@@ -156,7 +161,32 @@ final class FakeAdmin implements AdminService {
 
     @Override
     public TokenManager tokenManager() {
-        return real.tokenManager();
+        TokenManager tokens = real.tokenManager();
+        return new TokenManager() {
+            @Override
+            public boolean isAvailable() {
+                return upgraded;
+            }
+
+            @Override
+            public Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos) {
+                return isLeaderless(slot) ? Outcome.refused(Fault.DEVICE_ERROR) : tokens.inspect(slot, deadlineNanos);
+            }
+
+            @Override
+            public Outcome<Unit> create(SlotId slot, NewToken token, RequestId by, long deadlineNanos) {
+                return tokens.create(slot, token, by, deadlineNanos);
+            }
+
+            @Override
+            public Outcome<Unit> configure(SlotId slot, TokenCommand.ConfigureToken settings, long deadlineNanos) {
+                return tokens.configure(slot, settings, deadlineNanos);
+            }
+        };
+    }
+
+    private boolean isLeaderless(SlotId slot) {
+        return !allSlotsAnswer && slot.equals(LEADERLESS);
     }
 
     @Override

@@ -1,20 +1,25 @@
 package io.craton.hsm.ops.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** PINs of tokens. */
-@Command(name = "pin", description = "Set user PINs.", subcommands = PinCommands.Reset.class)
+@Command(
+        name = "pin",
+        description = "Set user PINs and the minimum PIN length.",
+        subcommands = {PinCommands.Reset.class, PinCommands.Policy.class})
 final class PinCommands {
     private PinCommands() {}
 
     @Command(name = "reset")
     static final class Reset extends OperationCommand {
-        @Option(names = "--slot", required = true, paramLabel = "N", description = "Slot number.")
-        private int slot;
+        @Mixin
+        private TokenOption token = new TokenOption();
 
         @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
         private @Nullable String soPinFile;
@@ -31,15 +36,40 @@ final class PinCommands {
 
         @Override
         public Integer call() throws CliException {
+            int slot = token.slot(client());
             char[] soPin = SecretSource.read(soPinFile, "SO PIN");
             char[] newPin = {};
             try (RequestBody body = new RequestBody()) {
-                newPin = SecretSource.read(newPinFile, "New user PIN");
+                newPin = SecretSource.readNew(newPinFile, "New user PIN");
                 body.secret("soPin", soPin).secret("newPin", newPin);
                 return done(send(body, slot), "User PIN set for the token in slot " + slot + ".");
             } finally {
                 Arrays.fill(soPin, '\0');
                 Arrays.fill(newPin, '\0');
+            }
+        }
+    }
+
+    @Command(
+            name = "policy",
+            description = {
+                "Set the minimum length of new PINs of a token. The current PINs stay valid.",
+                "",
+                "Example: craton-admin pin policy --token payments --min-length 12"
+            })
+    static final class Policy extends AdminCommand {
+        @Mixin
+        private TokenOption token = new TokenOption();
+
+        @Option(names = "--min-length", required = true, paramLabel = "BYTES", description = "Minimum length, 6 to 64.")
+        private int minLength;
+
+        @Override
+        public Integer call() throws CliException {
+            AdminClient client = client();
+            try (RequestBody body = new RequestBody().put("minPinLength", minLength)) {
+                JsonNode changed = client.send(AdminOperation.PIN_SET_POLICY, body, token.slot(client));
+                return done(changed, changed.path("words").asText());
             }
         }
     }

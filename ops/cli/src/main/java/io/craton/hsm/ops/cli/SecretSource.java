@@ -60,6 +60,25 @@ public final class SecretSource {
         }
     }
 
+    /** As {@link #read}, but a prompt asks twice, because a mistyped new secret would be lost. */
+    static char[] readNew(@Nullable String from, String name) throws CliException {
+        char[] first = read(from, name);
+        if (from != null) {
+            return first;
+        }
+        char[] second = {};
+        try {
+            second = prompt(name + " (again)");
+            if (!Arrays.equals(first, second)) {
+                throw new CliException(ExitCode.USAGE, "the two entries differ");
+            }
+            return first.clone();
+        } finally {
+            Arrays.fill(first, '\0');
+            Arrays.fill(second, '\0');
+        }
+    }
+
     private static char[] prompt(String name) throws CliException {
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
