@@ -71,7 +71,7 @@ remove_node() {
     check_name "$name"
     require_build
     umask 077
-    if ! output=$(as_operator "$(admin_urls_without "$name")" node remove "$name" "${force[@]}" 2>&1); then
+    if ! output=$(as_operator "$(admin_urls_without "$name")" node remove --yes "$name" "${force[@]}" 2>&1); then
         # An earlier attempt may have removed the node already.
         case $output in *"no member is named $name"*) ;; *) echo "$output" >&2; exit 1 ;; esac
     fi

@@ -3,6 +3,7 @@ package io.craton.hsm.raft.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * The marker that creates a new cluster: an empty file {@code founding} in the Raft directory of each node, written
@@ -14,6 +15,16 @@ public final class Founding {
     public static final String FILE = "founding";
 
     private Founding() {}
+
+    /** Whether a Raft directory is missing, empty, or contains only the marker. */
+    public static boolean hasNoData(Path dataDirectory) throws IOException {
+        if (!Files.exists(dataDirectory)) {
+            return true;
+        }
+        try (Stream<Path> entries = Files.list(dataDirectory)) {
+            return entries.allMatch(dataDirectory.resolve(FILE)::equals);
+        }
+    }
 
     /**
      * Writes and syncs the marker.

@@ -30,9 +30,15 @@ final class ClusterKeyResource {
      * @param keys oldest first
      * @param left the data still sealed with old keys, by node and group; empty until every node uses only the active
      *     key
+     * @param waitingFor why the old keys cannot be deleted yet; absent if they can, or if there are none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Keys(String active, @Nullable String coming, List<Key> keys, List<Left> left) {}
+    record Keys(
+            String active,
+            @Nullable String coming,
+            List<Key> keys,
+            List<Left> left,
+            @Nullable String waitingFor) {}
 
     /**
      * @param storedBy the nodes that have the key in their key ring; absent for the first key, which all nodes have
@@ -115,10 +121,7 @@ final class ClusterKeyResource {
                         ProblemKind.CONFLICT,
                         "These nodes do not have the new key yet, or have used it exclusively for less than a minute: "
                                 + String.join(", ", nodes) + ".");
-            case Decision.Remaining(List<String> where) ->
-                RouteResult.refused(
-                        ProblemKind.CONFLICT,
-                        "Data is still sealed with an old key: " + String.join("; ", where) + ".");
+            case Decision.Remaining(List<String> where) -> RouteResult.refused(ProblemKind.CONFLICT, remaining(where));
         };
     }
 
@@ -145,7 +148,22 @@ final class ClusterKeyResource {
                 agreed.active().map(Added::id).map(id -> id.toHex()).orElse(first),
                 agreed.coming().map(Added::id).map(id -> id.toHex()).orElse(null),
                 keys,
-                replacement.left().stream().map(ClusterKeyResource::left).toList()));
+                replacement.left().stream().map(ClusterKeyResource::left).toList(),
+                agreed.active().isEmpty() ? null : waitingFor(replacement.tryFinish(agreed))));
+    }
+
+    private static @Nullable String waitingFor(Decision finish) {
+        return switch (finish) {
+            case Decision.Lacking(List<String> nodes) ->
+                "Data is encrypted again once every node has used the new key for a minute. Not yet: "
+                        + String.join(", ", nodes) + ".";
+            case Decision.Remaining(List<String> where) -> remaining(where);
+            case Decision.Accepted _, Decision.Nothing _, Decision.Refused _ -> null;
+        };
+    }
+
+    private static String remaining(List<String> where) {
+        return "Data is still sealed with an old key: " + String.join("; ", where) + ".";
     }
 
     private static Left left(Remainder remainder) {

@@ -88,7 +88,9 @@ final class SlotResource {
     }
 
     private RouteResult<Done> init(SlotId slot, ApiCall<InitRequest> call) {
-        return slots.one(slot, call).then(_ -> slots.all(call)).then(all -> TokenLabels.check(call.request().label(), slot.value(), all))
+        return slots.one(slot, call)
+                .then(_ -> slots.all(call))
+                .then(all -> TokenLabels.check(call.request().label(), slot.value(), all))
                 .then(_ -> ServingNode.hsm(access, hsm -> init(hsm, slot, call)));
     }
 

@@ -111,7 +111,7 @@ final class AdminClient {
                     out.write(bytes);
                 }
             }
-            return answer(connection, endpoint);
+            return withExplanation(answer(connection, endpoint), path);
         } catch (SSLException e) {
             throw tlsFailed(endpoint, e);
         } catch (IOException e) {
@@ -206,6 +206,14 @@ final class AdminClient {
         connection.setRequestProperty("Accept", "application/json, application/problem+json");
         token.ifPresent(text -> connection.setRequestProperty("Authorization", "Bearer " + text));
         return connection;
+    }
+
+    /** In streaming mode, HttpURLConnection discards the body of a response with status 401. */
+    private static ApiReply withExplanation(ApiReply reply, String path) throws CliException {
+        if (reply.isBare(HttpURLConnection.HTTP_UNAUTHORIZED)) {
+            throw ApiErrors.notSignedIn(path.startsWith(AdminOperation.SIGN_IN_PASSWORD.path()));
+        }
+        return reply;
     }
 
     private static ApiReply answer(HttpURLConnection connection, String endpoint) throws IOException, CliException {

@@ -18,6 +18,18 @@ final class ApiErrors {
         return new CliException(exitCode(status, kind), PlainText.of(message) + advice(kind), kind);
     }
 
+    /** For a refusal whose problem document was lost. */
+    static CliException notSignedIn(boolean wasSignIn) {
+        String kind = "not-signed-in";
+        return new CliException(
+                ExitCode.DENIED,
+                wasSignIn
+                        ? "Sign-in failed. Check what you entered; if it is right, ask your security officer."
+                        : "Your sign-in has ended, or your certificate was refused or needs a one-time code."
+                                + advice(kind),
+                kind);
+    }
+
     private static int exitCode(int status, String kind) {
         return switch (kind) {
             case "malformed-request", "method-not-allowed", "too-large", "wrong-content-type" -> ExitCode.USAGE;

@@ -25,6 +25,11 @@ final class ApiReply {
         return json();
     }
 
+    /** Whether the response has this status and no body. */
+    boolean isBare(int expected) {
+        return status == expected && body.length == 0;
+    }
+
     /** The text of a successful response. */
     String text() throws CliException {
         requireSuccess();

@@ -5,6 +5,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The {@code audit} commands. */
@@ -81,8 +82,12 @@ final class AuditCommands {
         @Parameters(paramLabel = "NODE", description = "Node name.")
         private String node = "";
 
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         @Override
         public Integer call() throws CliException {
+            confirmation.require(() -> "This ends the integrity checks of the current audit log of " + node + ".");
             JsonNode answer = client().call(AdminOperation.AUDIT_RENEW, node);
             return done(
                     answer,

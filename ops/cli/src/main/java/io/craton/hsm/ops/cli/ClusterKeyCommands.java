@@ -3,7 +3,10 @@ package io.craton.hsm.ops.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
+import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The {@code cluster key} commands, which rotate the cluster key. */
 @Command(
@@ -26,7 +29,14 @@ final class ClusterKeyCommands {
         @Override
         public Integer call() throws CliException {
             JsonNode keys = client().call(AdminOperation.CLUSTER_KEY_SHOW);
-            print(keys, () -> table(keys));
+            print(
+                    keys,
+                    () -> table(keys)
+                            + (keys.has("waitingFor")
+                                    ? "\n"
+                                            + PlainText.of(
+                                                    keys.path("waitingFor").asText()) + "\n"
+                                    : ""));
             return ExitCode.OK;
         }
     }
@@ -95,17 +105,49 @@ final class ClusterKeyCommands {
         }
     }
 
-    @Command(name = "finish")
-    static final class Finish extends OperationCommand {
-        Finish() {
-            super(AdminOperation.CLUSTER_KEY_FINISH);
-        }
+    @Command(
+            name = "finish",
+            description = {
+                "Wait until no data depends on the old cluster keys, then delete them.",
+                "In a small cluster, this takes about two minutes after 'activate'."
+            })
+    static final class Finish extends AdminCommand {
+        private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+        @Option(names = "--wait", paramLabel = "SECONDS", description = "Maximum time to wait (default: 600).")
+        private int waitSeconds = 600;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
 
         @Override
-        public Integer call() throws CliException {
-            progress("Checking for data sealed with an old key...");
-            JsonNode keys = request();
+        public Integer call() throws CliException, InterruptedException {
+            AdminClient client = client();
+            confirmation.require(
+                    () ->
+                            "This deletes the old cluster keys from all nodes. Older backups can then be restored only with a copy of the old key file.");
+            awaitResealing(client);
+            JsonNode keys = client.call(AdminOperation.CLUSTER_KEY_FINISH);
             return done(keys, "Key " + keys.path("active").asText() + " is now the only cluster key.");
+        }
+
+        /** When the time is up, the refusal of the request says what is left. */
+        private void awaitResealing(AdminClient client) throws CliException, InterruptedException {
+            long deadline = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+            String reported = "";
+            while (System.nanoTime() - deadline < 0) {
+                String waiting = client.call(AdminOperation.CLUSTER_KEY_SHOW)
+                        .path("waitingFor")
+                        .asText();
+                if (waiting.isEmpty()) {
+                    return;
+                }
+                if (!waiting.equals(reported)) {
+                    note(waiting + " Waiting...");
+                    reported = waiting;
+                }
+                Thread.sleep(POLL_INTERVAL);
+            }
         }
     }
 }

@@ -22,6 +22,10 @@ import picocli.CommandLine.Parameters;
 final class NodeCommands {
     private NodeCommands() {}
 
+    private static String removal(String node) {
+        return "This removes " + node + " from the cluster. It can join again only without its data.";
+    }
+
     /** Address options of a new node. */
     static final class Address {
         @Option(
@@ -127,8 +131,12 @@ final class NodeCommands {
                 description = "Remove the node even if the remaining cluster cannot tolerate a node failure.")
         private boolean force;
 
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         @Override
         public Integer call() throws CliException {
+            confirmation.require(() -> removal(name) + (force ? " The cluster may then tolerate no failure." : ""));
             remove(name, force);
             return finish(
                     name,
@@ -154,8 +162,12 @@ final class NodeCommands {
         @Mixin
         private Address address = new Address();
 
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         @Override
         public Integer call() throws CliException {
+            confirmation.require(() -> removal(old));
             add(name, address);
             new MembersWatch(this, name, MembersWatch.Goal.VOTER).await();
             remove(old, false);

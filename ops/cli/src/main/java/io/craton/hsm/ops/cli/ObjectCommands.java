@@ -252,13 +252,25 @@ final class ObjectCommands {
         @Parameters(paramLabel = "OBJECT", description = "Object handle, as shown by 'object list'.")
         private String object = "";
 
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         @Override
         public Integer call() throws CliException {
-            return login.within(
-                    client(),
-                    (client, session) -> done(
-                            client.call(AdminOperation.OBJECT_DESTROY, session, object),
-                            "Object " + object + " destroyed."));
+            return login.within(client(), (client, session) -> {
+                confirmation.require(() -> consequence(client.call(AdminOperation.OBJECT_SHOW, session, object)));
+                return done(
+                        client.call(AdminOperation.OBJECT_DESTROY, session, object),
+                        "Object " + object + " destroyed.");
+            });
+        }
+
+        static String consequence(JsonNode object) {
+            String label = object.path("label").asText();
+            return "This permanently destroys the "
+                    + object.path("objectClass").asText("object").replace('-', ' ')
+                    + (label.isEmpty() ? "" : " \"" + label + "\"") + " (object "
+                    + object.path("object").asText() + ").";
         }
     }
 }

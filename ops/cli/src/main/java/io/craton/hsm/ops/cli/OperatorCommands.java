@@ -134,8 +134,12 @@ final class OperatorCommands {
             description = "Delete an operator's second factor and end their sessions. Use allow-enrolment to let"
                     + " them enrol a new one.")
     static final class ResetSecondFactor extends Act {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         @Override
         public Integer call() throws CliException {
+            confirmation.require(() -> "This deletes the operator's second factor and ends their sessions.");
             return act(AdminOperation.OPERATOR_RESET_SECOND_FACTOR);
         }
     }

@@ -99,6 +99,12 @@ public final class FormerKeyRemoval {
                 .map(Scan::found);
     }
 
+    /** Whether the last scans found nothing on this node. */
+    boolean isDone() {
+        return raft.groups().stream()
+                .allMatch(group -> left(group).filter(FormerKeys::isNothing).isPresent());
+    }
+
     /** Clears all progress. Called when there is no former key, or a node still uses it. */
     void reset() {
         scans.clear();

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -62,6 +63,7 @@ public final class KeyReplacement implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration ROTATION_POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * Longer than any call. After this time, all data that this node sealed with the former key has been persisted or
@@ -84,6 +86,9 @@ public final class KeyReplacement implements AutoCloseable {
 
     /** The last logged failure. Used only by the polling thread. */
     private String reported = "";
+
+    /** Whether this node has an old key and still has work to do about it. Used only by the polling thread. */
+    private boolean isRotating;
 
     /** The time from which this node is known to seal with its active key. Used only by the polling thread. */
     private long activeSinceNanos = System.nanoTime();
@@ -118,12 +123,27 @@ public final class KeyReplacement implements AutoCloseable {
         this.level = level;
         this.keyRecorder = keyRecorder;
         this.removal = removal;
-        var _ = poller.scheduleWithFixedDelay(this::poll, 1, POLL_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        var _ = poller.schedule(this::pollAndContinue, 1, TimeUnit.SECONDS);
+    }
+
+    /** A rotation takes a dozen polls. They follow each other quickly, unless they are slow because of much data. */
+    private void pollAndContinue() {
+        long start = System.nanoTime();
+        poll();
+        long pause = isRotating
+                ? Math.clamp(2 * (System.nanoTime() - start), ROTATION_POLL_INTERVAL.toNanos(), POLL_INTERVAL.toNanos())
+                : POLL_INTERVAL.toNanos();
+        try {
+            var _ = poller.schedule(this::pollAndContinue, pause, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("stopped following the cluster key: the node is shutting down");
+        }
     }
 
     private void poll() {
         try {
             ClusterKeys agreed = state.follow(TIMEOUT);
+            isRotating = agreed.active().isPresent() && !removal.isDone();
             follow(agreed);
             reported = "";
             if (agreed.isSuperseded(
@@ -306,6 +326,14 @@ public final class KeyReplacement implements AutoCloseable {
         Decision decision = change(keys -> keys.finish(all, remaining));
         poller.execute(this::poll);
         return decision;
+    }
+
+    /** What {@link #finish} would decide now. Changes nothing; may block for a second. */
+    public Decision tryFinish(ClusterKeys agreed) {
+        List<NodeAnswer> answers = nodes.get();
+        return MetaMembers.reported(answers)
+                .map(all -> agreed.finish(all, FormerKeyRemoval.remaining(all, answers)))
+                .orElseGet(() -> new Decision.Remaining(List.of("the leader of group meta does not answer")));
     }
 
     private static SortedSet<String> members(List<NodeAnswer> answers) throws UnavailableException {

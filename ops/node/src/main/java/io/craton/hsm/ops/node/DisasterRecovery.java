@@ -11,6 +11,7 @@ import io.craton.hsm.ops.files.Directories;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
+import io.craton.hsm.raft.storage.Founding;
 import io.craton.hsm.raft.storage.Refounding;
 import io.craton.hsm.raft.storage.Refounding.Position;
 import java.io.IOException;
@@ -118,7 +119,7 @@ public final class DisasterRecovery {
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
                 ClusterKey key = ClusterKey.load(
                         configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
-            if (Files.exists(raft)) {
+            if (!Founding.hasNoData(raft)) {
                 throw new NodeStartException(
                         raft + " already exists: a backup can only be restored on a node without data");
             }
@@ -127,6 +128,7 @@ public final class DisasterRecovery {
             Directories.delete(unpacked);
             Directories.delete(draft);
             Manifest manifest = unpack(backup, key, unpacked, draft);
+            Directories.delete(raft);
             Directories.move(draft, raft);
             Directories.delete(unpacked);
             return manifest;

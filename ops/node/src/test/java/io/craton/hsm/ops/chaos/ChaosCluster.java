@@ -299,7 +299,7 @@ final class ChaosCluster implements AutoCloseable {
                 "7102");
         members = Stream.concat(members.stream(), Stream.of(joining)).toList();
         await(SERVING, () -> serves(joining), "n" + joining + " gets no vote");
-        administer(joining, reached, "remove", "n" + leaving, "--force");
+        administer(joining, reached, "remove", "--yes", "n" + leaving, "--force");
         await(LEAVING, () -> !runs(leaving), "n" + leaving + " is not removed");
         members = members.stream().filter(node -> node != leaving).toList();
     }
