@@ -1,56 +1,55 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.core.admin.Permission
-@import io.craton.hsm.ops.console.Format
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.Frame
-@import java.util.Map
+@import io.craton.hsm.ops.console.Listing
+@import java.util.List
 @param Frame frame
-@param JsonNode approvals
-!{boolean may = frame.may(Permission.APPROVE_REQUESTS);}
+@param Listing<JsonNode> approvals
+@param Boolean closed
 !{String self = frame.operator().id().toString();}
-@template.layout(frame = frame, content = @`
-<section aria-labelledby="requests">
-  <h2 id="requests">Changes that need approval</h2>
-  @if(!may)
-    <p class="muted">To approve a request, you need the approver role and permission to make the change yourself.</p>
-  @endif
-  @if(approvals.isEmpty())
-    <div class="empty"><h3>No requests</h3><p>Your own requests, and requests for changes that you are permitted to make, are listed here for two days.</p></div>
-  @else
-    <table class="stack">
-      <thead><tr><th scope="col">Request</th><th scope="col">Requested by</th><th scope="col">Approved by</th><th scope="col">State</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-      <tbody>
-        @for(JsonNode approval : approvals)
-          !{String id = approval.path("approval").asText();}
-          <tr>
-            <th scope="row">${approval.path("description").asText()} <small class="muted">${id}</small></th>
-            <td data-label="Requested by">${approval.path("operator").asText()}, ${Format.ago(approval.path("askedAt").asText())}</td>
-            <td data-label="Approved by">
-              @if(approval.path("approvedBy").isEmpty())
-                none
-              @else
-                <ul class="plain">
-                  @for(JsonNode vote : approval.path("approvedBy"))
-                    <li>${vote.path("operator").asText()}</li>
-                  @endfor
-                </ul>
-              @endif
-              <small class="muted">${approval.path("needed").asText()} required</small>
-            </td>
-            <td data-label="State"><span class="pill ${approval.path("open").asBoolean() ? "warn" : ""}">${approval.path("open").asBoolean() ? "open until " + Format.time(approval.path("until").asText()) : "closed"}</span> ${approval.path("words").asText()}</td>
-            <td class="do">
-              @if(may && approval.path("open").asBoolean())
+@template.layout(frame = frame, lead = frame.may(AdminOperation.APPROVAL_APPROVE) ? "" : "To approve a request, you need the role approver and the permission to make the change yourself.", content = @`
+@template.ui.tabs(label = "Requests", tabs = List.of("/approvals", "Open", "/approvals?show=closed", "Closed"), current = closed ? "/approvals?show=closed" : "/approvals")
+@if(approvals.rows().isEmpty())
+  @template.ui.empty(title = closed ? "No closed requests" : "No open requests", text = "Your own requests, and those for changes that you are permitted to make, are listed for two days.")
+@else
+  <table class="stack">
+    <thead><tr><th scope="col">Change</th><th scope="col">Requested by</th><th scope="col">Approved by</th><th scope="col">${closed ? "Result" : "Expires"}</th>@if(!closed)<th scope="col"><span class="unseen">Actions</span></th>@endif</tr></thead>
+    <tbody>
+      @for(JsonNode approval : approvals.rows())
+        !{String id = approval.path("approval").asText();}
+        !{String change = approval.path("description").asText();}
+        !{String state = approval.path("state").asText();}
+        !{List<String> approvers = approval.path("approvedBy").findValuesAsText("operator");}
+        <tr>
+          <th scope="row">${change} <span class="sub">${approval.path("words").asText()} Request ${id}.</span></th>
+          <td data-label="Requested by">${approval.path("operator").asText()} <span class="sub">@template.ui.time(frame = frame, at = approval.path("askedAt").asText())</span></td>
+          <td data-label="Approved by">${approvers.isEmpty() ? "nobody" : String.join(", ", approvers)} <span class="sub">${approvers.size()} of ${approval.path("needed").asInt()}</span></td>
+          @if(closed)
+            <td>@template.ui.badge(text = state.equals("pending") || state.equals("approved") ? "expired" : state, tone = state.equals("executed") ? "good" : state.equals("started") ? "warn" : "")</td>
+          @else
+            <td data-label="Expires">@template.ui.time(frame = frame, at = approval.path("until").asText())</td>
+            <td>
+              @if(frame.may(AdminOperation.APPROVAL_APPROVE))
                 <div class="row">
-                @if(!approval.path("operator").asText().equals(self))
-                  @template.ask(frame = frame, action = "/approvals/" + id + "/approve", label = "Approve", about = "request " + id, question = "You approve exactly this request. The last approval may execute it immediately.", fields = Map.of())
-                @endif
-                @template.ask(frame = frame, action = "/approvals/" + id + "/deny", label = "Deny", about = "request " + id, question = "The request is closed, even if others have approved it.", fields = Map.of())
+                  @if(state.equals("pending") && !approval.path("operator").asText().equals(self) && !approvers.contains(self))
+                    @template.ui.dialog(frame = frame, label = "Approve", about = "request " + id, action = "/approvals/" + id + "/approve", style = "primary", cli = "craton-admin approval approve " + id, content = @`
+                      <p><strong>${change}</strong></p>
+                      <p>Requested by ${approval.path("operator").asText()}. ${approvers.size() + 1 < approval.path("needed").asInt() ? "More approvals are needed after yours." : "Yours is the last approval that this change needs."}</p>
+                      <details><summary>API request</summary><code class="details">${approval.path("request").asText()}</code></details>
+                    `)
+                  @endif
+                  @template.ui.dialog(frame = frame, label = "Deny", about = "request " + id, action = "/approvals/" + id + "/deny", cli = "craton-admin approval deny " + id, content = @`
+                    <p><strong>${change}</strong></p>
+                    <p>The request is closed, even if others have approved it.</p>
+                  `)
                 </div>
               @endif
             </td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
-  @endif
-</section>
+          @endif
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(list = approvals)
+@endif
 `)

@@ -1,42 +1,39 @@
-@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
+@import io.craton.hsm.ops.console.Listing
+@import io.craton.hsm.ops.console.TokenRow
 @param Frame frame
-@param JsonNode slots
-@template.layout(frame = frame, content = @`
-<div class="cards">
-  @for(JsonNode slot : slots)
-    !{JsonNode token = slot.path("token");}
-    !{boolean ready = token.path("initialized").asBoolean();}
-    <article class="card">
-      <h2><a href="/slots/${slot.path("slot").asText()}">${ready ? token.path("label").asText() : "Slot " + slot.path("slot").asText()}</a>
-        @if(!slot.path("answers").asBoolean())
-          <span class="pill bad">unavailable</span>
-        @elseif(!ready)
-          <span class="pill">empty</span>
-        @elseif(token.path("userPin").path("locked").asBoolean() || token.path("soPin").path("locked").asBoolean())
-          <span class="pill bad">PIN locked</span>
-        @elseif(!token.path("userPin").path("set").asBoolean())
-          <span class="pill warn">no user PIN</span>
-        @else
-          <span class="pill good">ready</span>
-        @endif
-      </h2>
-      @if(ready)
-        <dl>
-          <div><dt>Slot</dt><dd>${slot.path("slot").asText()}</dd></div>
-          <div><dt>Serial</dt><dd><code>${token.path("serial").asText()}</code></dd></div>
-          <div><dt>Objects</dt><dd>${Format.count(token.path("objects").asLong())}, ${Format.count(token.path("privateObjects").asLong())} private</dd></div>
-          <div><dt>Applications</dt><dd>${token.path("applications").asText()}, ${token.path("logins").asText()} logged in</dd></div>
-          <div><dt>Sessions</dt><dd>${Format.count(token.path("sessions").asLong())}</dd></div>
-        </dl>
-      @elseif(slot.path("answers").asBoolean())
-        <p class="muted">No token has been initialised in this slot.</p>
-        <p><a class="button quiet" href="/slots/${slot.path("slot").asText()}">Initialise a token</a></p>
-      @else
-        <p class="muted">The token's leader did not respond in time. Check the dashboard.</p>
-      @endif
-    </article>
-  @endfor
-</div>
+@param Listing<TokenRow> tokens
+@param Long empty
+@template.layout(frame = frame, lead = empty == 0 ? "No slot is empty." : empty == 1 ? "1 slot is empty." : empty + " slots are empty.", actions = @`
+  @if(empty > 0 && frame.may(AdminOperation.TOKEN_CREATE))
+    @template.ui.dialog(frame = frame, label = "Create token", action = "/slots/create", style = "primary", submit = "Create", cli = "craton-admin token create --label LABEL", content = @`
+      @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the token by its label. At most 32 bytes.")
+      @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true, hint = "The security officer's PIN. It can set a new user PIN.")
+      @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true, hint = "Applications log in with it.")
+      @template.ui.field(label = "Minimum PIN length", name = "minPinLength", type = "number", hint = "Optional, 6 to 64 bytes.")
+    `)
+  @endif
+`, content = @`
+@if(tokens.rows().isEmpty())
+  @template.ui.empty(title = "No tokens", text = "A token holds keys. A security officer can create one.")
+@else
+  <table class="stack">
+    <thead><tr><th scope="col">Token</th><th scope="col">State</th><th scope="col">Slot</th><th scope="col">Contents</th><th scope="col" class="wide-only">Applications with access</th><th scope="col">Sessions</th></tr></thead>
+    <tbody>
+      @for(TokenRow row : tokens.rows())
+        <tr>
+          <th scope="row"><a href="/slots/${row.slot()}">${row.name()}</a></th>
+          <td>@template.ui.badge(text = row.state().text(), tone = row.state().tone())</td>
+          <td data-label="Slot">${row.slot()}</td>
+          <td>${row.exists() ? row.contents() : "Its leader does not answer."}</td>
+          <td class="wide-only">${row.exists() ? Format.count(row.applications().size()) : ""}</td>
+          <td data-label="Sessions">${row.exists() ? Format.count(row.token().path("sessions").asLong()) : "unknown"}</td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(list = tokens)
+@endif
 `)

@@ -8,6 +8,4 @@ import java.util.List;
  * @param named those with a grant that names the slot; they lose it when the token is deleted
  * @param allSlots those with a grant for all slots, which also covers every later token
  */
-public record SlotGrants(List<String> named, List<String> allSlots) {
-    static final SlotGrants NONE = new SlotGrants(List.of(), List.of());
-}
+public record SlotGrants(List<String> named, List<String> allSlots) {}

@@ -1,12 +1,17 @@
 package io.craton.hsm.ops.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller;
+import java.util.List;
 import java.util.Map;
 
 /** The page of approval requests. Thread-safe. */
 final class ApprovalPages implements Area {
+    /** On a phone, a request takes a third of the screen. */
+    private static final int PAGE_SIZE = 6;
+
     private final RouteCaller api;
     private final PageWriter writer;
 
@@ -17,16 +22,29 @@ final class ApprovalPages implements Area {
 
     @Override
     public void addTo(Routes routes) {
-        routes.page("/approvals", (request, _) -> approvals(request));
+        routes.page("/approvals", this::approvals);
         routes.change(Change.of("/approvals/{approval}/approve", AdminOperation.APPROVAL_APPROVE, "/approvals", ""));
         routes.change(Change.of("/approvals/{approval}/deny", AdminOperation.APPROVAL_DENY, "/approvals", ""));
     }
 
-    Page approvals(SignedInRequest request) {
+    private Page approvals(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
+        boolean closed = parameters.queryParam("show").filter("closed"::equals).isPresent();
         return writer.answered(
-                api.get(request.caller(), AdminOperation.APPROVAL_LIST, Map.of(), Map.of()),
-                frame,
-                found -> writer.page("approvals.jte", frame, Map.of("approvals", found.path("approvals"))));
+                api.get(request.caller(), AdminOperation.APPROVAL_LIST, Map.of(), Map.of()), frame, found -> {
+                    List<JsonNode> shown = found.path("approvals")
+                            .valueStream()
+                            .filter(approval -> approval.path("open").asBoolean() != closed)
+                            .sorted(Listing.byText("askedAt").reversed())
+                            .toList();
+                    return writer.page(
+                            "approvals.jte",
+                            frame,
+                            Map.of(
+                                    "closed",
+                                    closed,
+                                    "approvals",
+                                    Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE)));
+                });
     }
 }

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller;
+import java.util.List;
 import java.util.Map;
 
 /** The pages for tokens. Thread-safe. */
@@ -20,36 +21,53 @@ final class TokenPages implements Area {
 
     @Override
     public void addTo(Routes routes) {
-        routes.page("/slots", (request, _) -> slots(request));
+        routes.page("/slots", this::slots);
         routes.page("/slots/{slot}", (request, parameters) -> slot(request, parameters.pathParam("slot")));
+        routes.change(Change.of("/slots/create", AdminOperation.TOKEN_CREATE, "/slots", "")
+                .with(List.of("label", "soPin", "userPin", "minPinLength"), List.of("minPinLength")));
+        routes.change(change("rename", AdminOperation.TOKEN_RENAME, "").with("label"));
+        routes.change(change("initialise", AdminOperation.TOKEN_INIT, "Token initialised. Now set its user PIN.")
+                .with("label", "soPin"));
+        routes.change(change("force-init", AdminOperation.TOKEN_FORCE_INIT, "").with("serial", "soPin", "userPin"));
         routes.change(
-                Change.of("/slots/{slot}/initialise", AdminOperation.TOKEN_INIT, "/slots/{slot}", "Token initialised.")
-                        .with("label", "soPin"));
-        routes.change(Change.of("/slots/{slot}/user-pin", AdminOperation.PIN_RESET, "/slots/{slot}", "User PIN set.")
-                .with("soPin", "newPin"));
-        routes.change(Change.of("/slots/{slot}/unlock", AdminOperation.PIN_UNLOCK, "/slots/{slot}", "PIN unlocked.")
-                .with("pin"));
-        routes.change(Change.of(
-                        "/slots/{slot}/blank",
-                        AdminOperation.TOKEN_DESTROY,
-                        "/slots/{slot}",
-                        "Token destroyed. The slot can be initialised again.")
+                change("user-pin", AdminOperation.PIN_RESET, "User PIN set.").with("soPin", "newPin"));
+        routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
+                .with(List.of("minPinLength"), List.of("minPinLength")));
+        routes.change(
+                change("unlock", AdminOperation.PIN_UNLOCK, "PIN unlocked.").with("pin"));
+        routes.change(Change.of("/slots/{slot}/blank", AdminOperation.TOKEN_DESTROY, "/slots", "Token deleted.")
                 .with("serial"));
     }
 
-    Page slots(SignedInRequest request) {
-        Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()),
-                frame,
-                value -> writer.page("slots.jte", frame, Map.of("slots", value.path("slots"))));
+    private static Change change(String action, AdminOperation operation, String done) {
+        return Change.of("/slots/{slot}/" + action, operation, "/slots/{slot}", done);
     }
 
-    Page slot(SignedInRequest request, String slot) {
-        Frame frame = writer.frame(request, Section.TOKENS, "Slot " + slot, CommandLines.TOKENS);
+    private Page slots(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of()),
-                frame,
-                value -> writer.page("slot.jte", frame, Map.of("slot", value)));
+                api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()), frame, value -> {
+                    List<TokenRow> all =
+                            value.path("slots").valueStream().map(TokenRow::new).toList();
+                    List<TokenRow> tokens =
+                            all.stream().filter(row -> !row.isEmpty()).toList();
+                    return writer.page(
+                            "slots.jte",
+                            frame,
+                            Map.of(
+                                    "tokens",
+                                    Listing.of("/slots", parameters, tokens, Map.of(), ""),
+                                    "empty",
+                                    (long) all.size() - tokens.size()));
+                });
+    }
+
+    private Page slot(SignedInRequest request, String slot) {
+        Frame frame = writer.frame(request, Section.TOKENS, "Token", CommandLines.TOKENS);
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of()), frame, value -> {
+                    TokenRow row = new TokenRow(value);
+                    return writer.page("slot.jte", frame.titled(row.name(), row.cli("token show")), Map.of("row", row));
+                });
     }
 }

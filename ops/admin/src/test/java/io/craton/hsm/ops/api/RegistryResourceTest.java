@@ -14,6 +14,7 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.ClusterLevel;
@@ -100,6 +101,34 @@ class RegistryResourceTest {
                 .state(ClusterUpgrade.KIND)
                 .change(PATIENCE, _ -> new Change<>(List.of(new ClusterLevel.Raised(level)), true));
         LISTENERS.forEach(Runnable::run);
+    }
+
+    @Test
+    void aDeletedTokenLeavesNoGrantsToTheNextTokenInItsSlot() throws UnavailableException {
+        fixture.node.initialize(new SlotId(1), "payments");
+        fixture.admin.allSlotsAnswer = true;
+        first.change(
+                new ApplicationCommand.Create(
+                        "payer",
+                        ApplicationCommand.Settings.of(List.of(new Credential.CommonName("payer")), List.of())),
+                "anne");
+        first.change(new ApplicationCommand.AddGrant("payer", Grant.parse("slot=0,1 keys=all allow=use")), "anne");
+        List<Route<?, ?>> recovery = new RecoveryResource(fixture).routes();
+        String path = "/api/v1/slots/{slot}/blank";
+        String serial = fixture.node.token(new SlotId(1)).view().serial();
+
+        Fixture.assertRefused(
+                fixture.call(recovery, "POST", path, new RecoveryResource.BlankRequest("00"), "slot", "1"),
+                422,
+                "ARGUMENTS_BAD");
+        assertThat(first.read().find("payer").orElseThrow().policy().sees(new SlotId(1)))
+                .isTrue();
+        Fixture.value(
+                fixture.call(recovery, "POST", path, new RecoveryResource.BlankRequest(serial), "slot", "1"),
+                Route.Done.class);
+
+        assertThat(first.read().find("payer").orElseThrow().policy().grants())
+                .containsExactly(Grant.parse("slot=0 keys=all allow=use"));
     }
 
     @AfterEach

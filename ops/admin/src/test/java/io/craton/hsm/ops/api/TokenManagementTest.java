@@ -179,7 +179,7 @@ class TokenManagementTest {
         }
 
         assertThat(token().userPin().locked()).isFalse();
-        assertThat(token().userPin().words()).startsWith("5 failed attempts, 5 left; locked for ");
+        assertThat(token().userPin().words()).isEqualTo("5 failed attempts, 5 left; locked for certificate:anne");
         assertThat(token().soPin().words()).isEqualTo("set");
     }
 

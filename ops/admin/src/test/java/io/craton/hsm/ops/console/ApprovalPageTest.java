@@ -29,22 +29,36 @@ class ApprovalPageTest {
                 Section.APPROVALS,
                 "Approvals",
                 CommandLines.APPROVALS);
-        return writer.page("approvals.jte", frame, Map.of("approvals", approvals))
+        return writer.page(
+                        "approvals.jte",
+                        frame,
+                        Map.of(
+                                "closed",
+                                false,
+                                "approvals",
+                                new Listing<>(
+                                        "/approvals",
+                                        Map.of(),
+                                        "",
+                                        approvals.valueStream().toList(),
+                                        1,
+                                        6,
+                                        3)))
                 .html();
     }
 
-    private static String entry(String id, String operator, boolean open) {
+    private static String entry(String id, String operator, boolean pending) {
         return """
-                {"approval":"%s","operator":"%s","description":"PUT /<x>","needed":2,"open":%s,"words":"waits",
+                {"approval":"%s","operator":"%s","description":"Delete <x>","needed":2,"state":"%s","words":"waits",
                  "approvedBy":[{"operator":"ldap:carol","at":"2026-12-20T10:00:00Z"}],
-                 "askedAt":"2026-12-20T10:00:00Z","until":"2026-12-21T10:00:00Z"}""".formatted(id, operator, open);
+                 "askedAt":"2026-12-20T10:00:00Z","until":"2026-12-21T10:00:00Z"}""".formatted(id, operator, pending ? "pending" : "approved");
     }
 
     @Test
     void offersApproversAVoteOnWhatIsOpenAndNotTheirOwn() throws Exception {
         assertThat(page(Role.APPROVER))
-                .contains("/approvals/b2/approve", "/approvals/b2/deny", "/approvals/a1/deny", "PUT /&lt;x")
-                .doesNotContain("/approvals/a1/approve", "/approvals/c3/");
+                .contains("/approvals/b2/approve", "/approvals/b2/deny", "/approvals/a1/deny", "Delete &lt;x")
+                .doesNotContain("/approvals/a1/approve", "/approvals/c3/approve");
         assertThat(page(Role.VIEWER)).contains("ldap:carol").doesNotContain("/approve\"");
     }
 }
