@@ -56,6 +56,7 @@ missing_packages() {
             pdns-server) [ -x /usr/sbin/pdns_server ] || echo "pdns-server pdns_server" ;;
             pdns-backend-bind) ls /usr/lib/*/pdns/libbindbackend.so >/dev/null 2>&1 || echo "pdns-backend-bind PowerDNS's backend for zone files" ;;
             valgrind) command -v valgrind >/dev/null || echo "valgrind valgrind" ;;
+            prometheus) command -v promtool >/dev/null || echo "prometheus promtool" ;;
             p11-kit) command -v p11-kit >/dev/null || echo "p11-kit p11-kit" ;;
             slapd) [ -x /usr/sbin/slapd ] || echo "slapd slapd" ;;
             nodejs) command -v node >/dev/null || echo "nodejs node" ;;
@@ -101,6 +102,10 @@ install_missing() {
     log=$(mktemp)
     # shellcheck disable=SC2086 # word splitting is intended
     { update_package_lists $apt; $apt install -y --no-install-recommends $packages; } >"$log" 2>&1 || tail -n 5 "$log" >&2
+    # The tests need only promtool, but its package also starts a server.
+    if [[ " $packages" == *" prometheus "* ]]; then
+        { $root systemctl disable --now prometheus || $root service prometheus stop; } >/dev/null 2>&1 || true
+    fi
     rm -f "$log"
 }
 

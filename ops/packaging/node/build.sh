@@ -69,7 +69,7 @@ stage_units() {
 stage_shared_files() {
     stage_manual_page "$sources/craton-hsm.8" "$1/man"
     install -D -m 644 "$sources/completion.bash" "$1/bash-completion/completions/craton-hsm"
-    # Messages and help texts refer to these pages.
+    # Messages and help texts refer to these pages. The alert rules and the dashboard are next to the runbooks.
     mkdir -p "$1/doc/craton-hsm-node"
-    (cd "$repo" && find docs -name '*.md' -exec cp --parents -t "$1/doc/craton-hsm-node" {} +)
+    (cd "$repo" && find docs \( -name '*.md' -o -path 'docs/operate/alerts/*' \) -exec cp --parents -t "$1/doc/craton-hsm-node" {} +)
 }

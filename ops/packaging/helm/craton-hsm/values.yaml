@@ -126,6 +126,16 @@ serviceMonitor:
   interval: 30s
   labels: {}
 
+# The alert rules, for the Prometheus Operator. They cover all clusters, so enable them in one release only.
+prometheusRule:
+  enabled: false
+  labels: {}
+
+# The dashboard, as a ConfigMap for Grafana's sidecar.
+grafanaDashboard:
+  enabled: false
+  labels: {grafana_dashboard: "1"}
+
 # "required" puts each pod on a machine of its own. Use "preferred" only for tests.
 antiAffinity: required
 nodeAffinity: {}

@@ -1,12 +1,14 @@
 /*
  * An LD_PRELOAD library that lets the fault runs make a node's system calls fail. The file named by FAULT_SHIM contains
- * three 64-bit words, which the tests change while the node runs:
+ * five 64-bit words, which the tests change while the node runs:
  *
  *   0  1: fsync and fdatasync fail with EIO
  *   1  1: writes to files under the directory FAULT_SHIM_DATA fail with ENOSPC
  *   2  nanoseconds added to the wall clock
+ *   3  unless 0, the MiB that are reported as free, on a file system of 100 GiB
+ *   4  milliseconds that fsync and fdatasync take in addition
  *
- * Without the file, the library has no effect.
+ * Words that the file lacks are 0. Without the file, the library has no effect.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -18,6 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/statvfs.h>
 #include <sys/time.h>
 #include <sys/uio.h>
 #include <time.h>
@@ -32,7 +35,7 @@ __attribute__((constructor)) static void open_words(void) {
     if (file < 0) {
         return;
     }
-    void *mapped = mmap(NULL, 3 * sizeof(int64_t), PROT_READ, MAP_SHARED, file, 0);
+    void *mapped = mmap(NULL, 5 * sizeof(int64_t), PROT_READ, MAP_SHARED, file, 0);
     close(file);
     data = getenv("FAULT_SHIM_DATA");
     words = mapped == MAP_FAILED ? NULL : mapped;
@@ -57,7 +60,28 @@ static int is_full(int file) {
 
 #define NEXT(type, name, ...) ((type(*)(__VA_ARGS__))dlsym(RTLD_NEXT, #name))
 
+static void slow_down(void) {
+    int64_t millis = word(4);
+    if (millis) {
+        nanosleep(&(struct timespec){.tv_sec = millis / 1000, .tv_nsec = millis % 1000 * 1000000}, NULL);
+    }
+}
+
+/* The JDK calls one of these two, depending on its version. They have the same layout on 64-bit systems. */
+int statvfs(const char *path, struct statvfs *space) {
+    int result = NEXT(int, statvfs, const char *, struct statvfs *)(path, space);
+    if (result == 0 && word(3)) {
+        space->f_frsize = 1 << 20;
+        space->f_blocks = 100 << 10;
+        space->f_bfree = space->f_bavail = (fsblkcnt_t)word(3);
+    }
+    return result;
+}
+
+int statvfs64(const char *path, struct statvfs64 *space) { return statvfs(path, (struct statvfs *)space); }
+
 int fsync(int file) {
+    slow_down();
     if (word(0)) {
         errno = EIO;
         return -1;
@@ -66,6 +90,7 @@ int fsync(int file) {
 }
 
 int fdatasync(int file) {
+    slow_down();
     if (word(0)) {
         errno = EIO;
         return -1;

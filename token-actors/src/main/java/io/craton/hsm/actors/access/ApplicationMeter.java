@@ -13,6 +13,10 @@ final class ApplicationMeter {
     final LongAdder denied = new LongAdder();
     final LongAdder throttled = new LongAdder();
     final LongAdder delayed = new LongAdder();
+
+    /** Calls with a wrong or locked PIN. */
+    final LongAdder wrongPins = new LongAdder();
+
     final Limit signatures;
     final Limit operations;
 

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.access;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,18 @@ public final class ApplicationTraffic {
                         .reversed()
                         .thenComparing(ApplicationCounts::name))
                 .toList();
+    }
+
+    /** For each application that has any, the calls that were denied, throttled, or had a wrong or locked PIN. */
+    public Map<String, Long> rejectedCalls() {
+        Map<String, Long> rejected = new HashMap<>();
+        meters.forEach((name, meter) -> {
+            long calls = meter.denied.sum() + meter.throttled.sum() + meter.wrongPins.sum();
+            if (calls > 0) {
+                rejected.put(name, calls);
+            }
+        });
+        return rejected;
     }
 
     /** Counts a call that was denied before it reached the service, such as the handshake of a revoked application. */

@@ -55,9 +55,16 @@ public final class GuardedHsm extends ForwardingHsm {
         }
         ApplicationMeter meter = traffic.meter(application);
         meter.calls.increment();
-        if (call.access().policy().isUnrestricted()) {
-            return next.ask(call, request);
+        Outcome<R> outcome =
+                call.access().policy().isUnrestricted() ? next.ask(call, request) : askRestricted(call, request, meter);
+        if (outcome instanceof Outcome.Refused<R>(Fault fault)
+                && (fault == Fault.PIN_INCORRECT || fault == Fault.PIN_LOCKED)) {
+            meter.wrongPins.increment();
         }
+        return outcome;
+    }
+
+    private <R> Outcome<R> askRestricted(Call call, HsmRequest<R> request, ApplicationMeter meter) {
         try (request) {
             Outcome<R> outcome = admit(call, Requirement.of(request), meter).flatMap(_ -> execute(call, request));
             Optional<Denial> denial = call.access().denial();

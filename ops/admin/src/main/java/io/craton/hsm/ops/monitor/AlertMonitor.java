@@ -14,7 +14,6 @@ import io.craton.hsm.ops.api.ClusterView;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.metrics.SlotReadings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +39,10 @@ public final class AlertMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AlertMonitor.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** Unless an input has changed or an alert is about to start or end, the alerts are evaluated only this often. */
+    /**
+     * Unless an input has changed or an alert is about to start or end, the alerts are evaluated only this often, or
+     * after the configured delay if that is shorter.
+     */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
 
     private record Inputs(List<NodeAnswer> nodes, List<Finding> pins, SharedAlerts shared) {}
@@ -85,7 +87,10 @@ public final class AlertMonitor implements AutoCloseable {
         this.rejectedCalls = rejectedCalls;
         this.tracker = new AlertTracker(settings.delay(), nanos);
         this.exchange = new AlertExchange(self, nanos);
-        this.pins = new PinCheck(new SlotReadings(node, configuration.cluster().slots())::all, nanos);
+        this.pins = new PinCheck(
+                configuration.cluster().slots(),
+                slot -> node.admin().flatMap(admin -> PinCheck.read(admin, slot)),
+                nanos);
         this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);
         this.expiry = new ExpiryCheck(configuration);
         this.rejections = new RejectionCheck(self, settings);
@@ -121,7 +126,9 @@ public final class AlertMonitor implements AutoCloseable {
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
         Inputs inputs = new Inputs(nodes, pins.findings(), exchange.known());
         long nanos = System.nanoTime();
-        if (inputs.equals(evaluated) && !tracker.isWaiting() && nanos - evaluatedNanos < IDLE_INTERVAL.toNanos()) {
+        boolean isDue = nanos - evaluatedNanos
+                >= Math.min(IDLE_INTERVAL.toNanos(), settings.delay().toNanos());
+        if (!isDue && inputs.equals(evaluated) && !tracker.isWaiting()) {
             return;
         }
         evaluated = inputs;

@@ -2,23 +2,32 @@ package io.craton.hsm.ops.monitor;
 
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.TokenView.PinStanding;
-import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.admin.TokenDetails;
+import io.craton.hsm.actors.admin.TokenDetails.PinStatus;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.alerts.AlertKind;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds locked PINs. Asks the leaders of the tokens only after a change, so an idle node does not. Not thread-safe. */
 final class PinCheck {
     /** Limits the work on a busy cluster, where tokens change all the time. */
     static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
 
-    private final Supplier<Map<SlotId, Optional<TokenDescription>>> tokens;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final int slots;
+    private final Function<SlotId, Optional<TokenDetails>> tokens;
 
     /** A token whose leader is unreachable keeps its findings. */
     private final Map<SlotId, List<Finding>> found = new TreeMap<>();
@@ -29,10 +38,23 @@ final class PinCheck {
     /** Whether every token responded to the last query. */
     private boolean isComplete;
 
-    /** @param tokens reads all tokens; may block for a second */
-    PinCheck(Supplier<Map<SlotId, Optional<TokenDescription>>> tokens, long nanos) {
+    /** @param tokens reads a token, or returns empty if it cannot; called from several threads */
+    PinCheck(int slots, Function<SlotId, Optional<TokenDetails>> tokens, long nanos) {
+        this.slots = slots;
         this.tokens = tokens;
         this.readNanos = nanos - MIN_INTERVAL.toNanos();
+    }
+
+    /** Asks the leader of a token. Older leaders do not report the failures of each owner. */
+    static Optional<TokenDetails> read(AdminService admin, SlotId slot) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        PinStatus unknown = new PinStatus(0, List.of());
+        Outcome<TokenDetails> token = admin.tokenManager().isAvailable()
+                ? admin.tokenManager().inspect(slot, deadline)
+                : admin.token(slot, deadline).map(it -> new TokenDetails(it, 0, unknown, unknown));
+        return token instanceof Outcome.Done<TokenDetails>(TokenDetails details)
+                ? Optional.of(details)
+                : Optional.empty();
     }
 
     /** @param change increases with every change of a token */
@@ -42,9 +64,15 @@ final class PinCheck {
         }
         readNanos = nanos;
         readAtChange = change;
-        Map<SlotId, Optional<TokenDescription>> read = tokens.get();
-        read.forEach((slot, token) -> token.ifPresent(it -> found.put(slot, check(it))));
-        isComplete = read.values().stream().allMatch(Optional::isPresent);
+        Map<SlotId, List<Finding>> read = new ConcurrentHashMap<>();
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < slots; i++) {
+                SlotId slot = new SlotId(i);
+                var _ = executor.submit(() -> tokens.apply(slot).ifPresent(token -> read.put(slot, check(token))));
+            }
+        }
+        found.putAll(read);
+        isComplete = read.size() == slots;
     }
 
     boolean isComplete() {
@@ -55,23 +83,24 @@ final class PinCheck {
         return found.values().stream().flatMap(List::stream).toList();
     }
 
-    private static List<Finding> check(TokenDescription token) {
-        TokenView view = token.view();
-        List<Finding> locked = new ArrayList<>();
-        if (view.userPin() == PinStanding.LOCKED) {
-            locked.add(locked(view, "user"));
-        }
-        if (view.soPin() == PinStanding.LOCKED) {
-            locked.add(locked(view, "SO"));
-        }
-        return locked;
+    private static List<Finding> check(TokenDetails token) {
+        TokenView view = token.description().view();
+        String slot = "slot " + view.slot().value();
+        String subject = view.label().isBlank() ? slot : view.label().strip();
+        return Stream.of(
+                        lockedFor(view.userPin(), token.userPin()).map(who -> "user PIN in " + slot + who),
+                        lockedFor(view.soPin(), token.soPin()).map(who -> "SO PIN in " + slot + who))
+                .flatMap(Optional::stream)
+                .map(text -> Finding.shared(AlertKind.PIN_LOCKED, subject, "The " + text + "."))
+                .toList();
     }
 
-    private static Finding locked(TokenView token, String role) {
-        String slot = "slot " + token.slot().value();
-        return Finding.shared(
-                AlertKind.PIN_LOCKED,
-                token.label().isBlank() ? slot : token.label().strip(),
-                "The " + role + " PIN of the token in " + slot + " is locked.");
+    private static Optional<String> lockedFor(PinStanding standing, PinStatus status) {
+        if (standing == PinStanding.LOCKED) {
+            return Optional.of(" is locked for everyone");
+        }
+        long owners = status.owners().stream().filter(it -> it.triesLeft() == 0).count();
+        String who = owners == 1 ? "one application or operator" : owners + " applications or operators";
+        return owners == 0 ? Optional.empty() : Optional.of(" is locked for " + who);
     }
 }

@@ -143,7 +143,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 group -> Optional.ofNullable(serving)
                         .flatMap(parts -> parts.keys().left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised));
-        this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, Map::of);
+        this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, this::rejectedCalls);
     }
 
     private List<String> voters(GroupId group) {
@@ -288,6 +288,10 @@ public final class ClusteredNode implements NodeAssembly.Running {
         return Optional.ofNullable(serving)
                 .filter(_ -> Feature.SHARED_ALERTS.isIn(foundation.level().get()))
                 .map(ServingParts::alerts);
+    }
+
+    private Map<String, Long> rejectedCalls() {
+        return Optional.ofNullable(serving).map(ServingParts::rejectedCalls).orElseGet(Map::of);
     }
 
     private NodeAccess access() {

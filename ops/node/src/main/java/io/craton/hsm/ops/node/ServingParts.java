@@ -62,6 +62,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -362,6 +363,11 @@ final class ServingParts implements AutoCloseable {
     /** The pending node removals. */
     AgreedState<Leaving, LeavingEvent> leaving() {
         return agreed.state(Leaving.KIND);
+    }
+
+    /** The totals of this node, by application. */
+    Map<String, Long> rejectedCalls() {
+        return node.traffic().rejectedCalls();
     }
 
     AgreedState<SharedAlerts, AlertEvent> alerts() {

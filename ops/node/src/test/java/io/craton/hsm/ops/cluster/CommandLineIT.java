@@ -62,6 +62,14 @@ class CommandLineIT {
         assertThat(ended.exitCode()).as("%s: %s", command, ended.err()).isEqualTo(exitCode);
     }
 
+    /** The exit code is 4 while a group elects its leader. Other tests can cause alerts; {@link AlertsIT} has none. */
+    private static void awaitQuorum(String command) {
+        Awaitility.await()
+                .atMost(DEADLINE)
+                .untilAsserted(() ->
+                        assertThat(admin.run(command).exitCode()).as(command).isIn(0, 8, 9));
+    }
+
     /** The commands of the page. */
     static List<String> documented() throws IOException {
         return Pattern.compile("(?s)```\n(.*?)```")
@@ -90,6 +98,8 @@ class CommandLineIT {
         for (String command : commands) {
             if (command.startsWith("log")) {
                 signingIn.doneWhenAvailable(filled(command));
+            } else if (command.equals("status") || command.equals("alerts")) {
+                awaitQuorum(command);
             } else {
                 admin.done(filled(command));
             }
@@ -141,7 +151,7 @@ class CommandLineIT {
     void jsonIsTheApisOwnDocument() {
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
             JsonNode theirs = api.get("/api/v1/cluster").at("");
-            JsonNode ours = admin.json("status");
+            JsonNode ours = admin.json("cluster status");
 
             for (String pointer : List.of("/name", "/failureTolerance", "/versions")) {
                 assertThat(ours.at(pointer)).isEqualTo(theirs.at(pointer));
@@ -159,9 +169,8 @@ class CommandLineIT {
         Path wrong = Files.writeString(directory.resolve("wrong.pin"), "00000000");
 
         String there = "status --endpoint https://127.0.0.1:1," + ApiClient.url(cluster.home(), "n1");
-        // The exit code is 4 while a group elects its leader.
-        Awaitility.await().atMost(DEADLINE).untilAsserted(() -> ends(0, "status"));
-        Awaitility.await().atMost(DEADLINE).untilAsserted(() -> ends(0, there));
+        awaitQuorum("status");
+        awaitQuorum(there);
         ends(1, "cluster transfer g1 n9");
         ends(2, "status --nonsense");
         ends(2, "pin reset --slot " + cluster.slot());

@@ -179,7 +179,8 @@ class KilledNodeIT {
                             assertThat(it.getUserData()).isEqualTo(TestCluster.TOKEN_GROUP);
                             assertThat(it.getMessage()).endsWith("replacing " + VICTIM);
                         })
-                        .anySatisfy(it -> assertThat(it.getType()).isEqualTo("craton.peer.unreachable")));
+                        .anySatisfy(it ->
+                                assertThat(it.getType()).isEqualTo("craton.alert.started.warning.node-unreachable")));
     }
 
     @Test

@@ -159,7 +159,7 @@ class SignInIT {
                     .isTrue();
             assertThat(login.exitValue()).as(Files.readString(log)).isZero();
             AdminProgram admin = new AdminProgram(directory.resolve("cli/admin.conf"));
-            assertThat(admin.run("status").exitCode()).isZero();
+            assertThat(admin.run("cluster status").exitCode()).isZero();
 
             String token =
                     Files.readString(directory.resolve("cli/admin.token")).strip();

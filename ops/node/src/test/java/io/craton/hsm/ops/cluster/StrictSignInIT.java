@@ -137,7 +137,7 @@ class StrictSignInIT {
                 .as(Files.readString(log))
                 .isTrue();
         assertThat(login.exitValue()).as(Files.readString(log)).isZero();
-        new AdminProgram(directory.resolve("olga/admin.conf")).done("status");
+        new AdminProgram(directory.resolve("olga/admin.conf")).done("cluster status");
         String kept = Files.readString(directory.resolve("olga/admin.token")).strip();
         assertThat(kept).endsWith(" certificate");
         return kept.replace(" certificate", "");

@@ -10,6 +10,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
+import io.craton.hsm.core.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,6 +113,26 @@ class HelmChartTest {
     void rejectsBadValues(String values, String message) {
         assertThatThrownBy(() -> Manifests.template(scratch, Manifests.CHART, values))
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void offersTheAlertRulesAndTheDashboard() throws IOException {
+        Manifests manifests =
+                Manifests.render(scratch, "{prometheusRule: {enabled: true}, grafanaDashboard: {enabled: true}}");
+
+        manifests.validate();
+        assertThat(manifests
+                        .get("PrometheusRule", "hsm")
+                        .getAsJsonObject("spec")
+                        .get("groups")
+                        .toString())
+                .contains("CratonPinLocked", "{{ $labels.subject }}");
+        assertThat(manifests
+                        .get("ConfigMap", "hsm-dashboard")
+                        .getAsJsonObject("data")
+                        .get("craton-hsm.json")
+                        .getAsString())
+                .isEqualTo(Files.readString(Repository.resolve("docs/operate/alerts/grafana-dashboard.json")));
     }
 
     @Test

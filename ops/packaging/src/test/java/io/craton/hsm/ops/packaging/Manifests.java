@@ -159,7 +159,7 @@ record Manifests(List<JsonObject> objects) {
                 case "Service" -> V1Service.fromJson(json);
                 case "StatefulSet" -> V1StatefulSet.fromJson(json);
                 // Custom resources have no models here.
-                case "Certificate", "Issuer", "ServiceMonitor" -> {}
+                case "Certificate", "Issuer", "PrometheusRule", "ServiceMonitor" -> {}
                 default -> throw new AssertionError("unexpected object " + json);
             }
         }

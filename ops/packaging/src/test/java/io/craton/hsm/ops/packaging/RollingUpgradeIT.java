@@ -261,7 +261,7 @@ class RollingUpgradeIT {
             JsonNode status = new ObjectMapper()
                     .readTree(run("craton-admin status -o json").succeeds().out());
             assertThat(status.path("nodes")).hasSize(3);
-            assertThat(status.path("alarms")).isEmpty();
+            assertThat(status.path("alerts")).isEmpty();
         });
     }
 

@@ -1,0 +1,194 @@
+package io.craton.hsm.ops.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.actors.TokenView;
+import io.craton.hsm.actors.TokenView.PinStanding;
+import io.craton.hsm.actors.admin.NodeAnswer;
+import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.actors.admin.NodeDescription.Role;
+import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.TokenDetails;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
+import io.craton.hsm.ops.alerts.AlertEvent;
+import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.alerts.SharedAlerts;
+import io.craton.hsm.ops.api.ClusterView;
+import io.craton.hsm.ops.config.AlertSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ChecksTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long MIB = 1 << 20;
+    private static final Duration WEEK = Duration.ofDays(7);
+    private static final AlertSettings SETTINGS = new AlertSettings(
+            Duration.ofSeconds(10), 100, WEEK, Duration.ofDays(30), 10, 5_000 * MIB, 100, Duration.ofSeconds(300));
+
+    /** Node n1 leads a group of {@code size} nodes that has committed 1 000 entries. */
+    private static NodeAnswer node(String name, int size, Role role, long applied, boolean serving) {
+        List<NodeDescription.Member> members = IntStream.rangeClosed(1, role == Role.LEADER ? size : 0)
+                .mapToObj(i -> new NodeDescription.Member("n" + i, true, NodeDescription.MemberStatus.STAYS, 0, 0))
+                .toList();
+        NodeDescription.Group meta =
+                new NodeDescription.Group("meta", role, 1, Optional.of("n1"), 1_000, applied, true, members);
+        NodeDescription.Levels levels = new NodeDescription.Levels(5, 5);
+        return new NodeAnswer.Described(
+                new NodeDescription(
+                        name, "1", levels, 1, serving, false, List.of(meta), List.of(), List.of(), List.of()),
+                Instant.EPOCH);
+    }
+
+    private static NodeAnswer leader(int size) {
+        return node("n1", size, Role.LEADER, 1_000, true);
+    }
+
+    private static NodeAnswer follower(String name, long applied) {
+        return node(name, 0, Role.FOLLOWER, applied, true);
+    }
+
+    private static NodeAnswer silent(String name) {
+        return new NodeAnswer.Silent(name, Optional.empty());
+    }
+
+    private static List<String> found(NodeAnswer... nodes) {
+        return ClusterChecks.of(ClusterView.of("prod", "n1", List.of(nodes), List.of()), 100).stream()
+                .map(it -> it.kind().id() + " " + it.subject())
+                .toList();
+    }
+
+    @Test
+    void aHealthyClusterOfAnySizeHasNoFinding() {
+        assertThat(found(leader(1))).isEmpty();
+        assertThat(found(leader(2), follower("n2", 1_000))).isEmpty();
+        assertThat(found(leader(3), follower("n2", 1_000), follower("n3", 900))).isEmpty();
+    }
+
+    @Test
+    void findsMissingLaggingAndRecoveringNodes() {
+        assertThat(found(leader(3), follower("n2", 899), silent("n3")))
+                .containsExactly("no-fault-tolerance prod", "node-lagging n2", "node-unreachable n3");
+        assertThat(found(leader(3), follower("n2", 1_000), node("n3", 0, Role.RECOVERING, 1_000, false)))
+                .containsExactly("no-fault-tolerance prod", "node-not-serving n3", "node-lagging n3");
+    }
+
+    @Test
+    void withoutAQuorumItIsNoNewsThatANodeDoesNotServe() {
+        assertThat(found(node("n1", 0, Role.FOLLOWER, 1_000, false), silent("n2"), silent("n3")))
+                .containsExactly("no-quorum prod", "node-unreachable n2", "node-unreachable n3");
+    }
+
+    @Test
+    void aNewClusterHasTimeForItsFirstBackup() {
+        Instant founded = Instant.parse("2026-01-01T00:00:00Z");
+        Instant late = founded.plus(WEEK).plusSeconds(1);
+        SharedAlerts state = SharedAlerts.NONE.after(new AlertEvent.TrackingBegan(founded.toEpochMilli()));
+        SharedAlerts saved = state.after(new AlertEvent.BackupMade(late.toEpochMilli()));
+
+        assertThat(ClusterChecks.ofBackup("prod", SharedAlerts.NONE, WEEK, late))
+                .isEmpty();
+        assertThat(ClusterChecks.ofBackup("prod", state, WEEK, founded.plus(WEEK)))
+                .isEmpty();
+        assertThat(ClusterChecks.ofBackup("prod", state, WEEK, late).map(Finding::detail))
+                .contains("No backup was made since 2026-01-01T00:00:00Z.");
+        assertThat(ClusterChecks.ofBackup("prod", state, Duration.ZERO, late)).isEmpty();
+        assertThat(ClusterChecks.ofBackup("prod", saved, WEEK, late.plus(WEEK))).isEmpty();
+        assertThat(ClusterChecks.ofBackup("prod", saved, WEEK, late.plus(WEEK).plusSeconds(1)))
+                .isPresent();
+    }
+
+    private static Optional<AlertKind> disk(DiskCheck check, long freeMegabytes, long totalMegabytes) {
+        return check.check(new DiskSpace(freeMegabytes * MIB, totalMegabytes * MIB))
+                .map(Finding::kind);
+    }
+
+    @Test
+    void diskSpaceIsLowBelowBothThresholdsAndRecoversWithAMargin() {
+        DiskCheck check = new DiskCheck("n1", Path.of("/data"), SETTINGS);
+
+        assertThat(disk(check, 5_000, 1_000_000)).isEmpty();
+        assertThat(disk(check, 1_000, 10_000)).isEmpty();
+        assertThat(disk(check, 999, 10_000)).contains(AlertKind.DISK_SPACE_LOW);
+        assertThat(disk(check, 199, 10_000)).contains(AlertKind.DISK_ALMOST_FULL);
+        assertThat(disk(check, 219, 10_000)).contains(AlertKind.DISK_ALMOST_FULL);
+        assertThat(disk(check, 220, 10_000)).contains(AlertKind.DISK_SPACE_LOW);
+        assertThat(disk(check, 1_099, 10_000)).contains(AlertKind.DISK_SPACE_LOW);
+        assertThat(disk(check, 1_100, 10_000)).isEmpty();
+    }
+
+    @Test
+    void countsRejectedCallsInASlidingWindow() {
+        RejectionCheck check = new RejectionCheck("n1", SETTINGS);
+
+        assertThat(check.check(Map.of("web", 50L), 0)).isEmpty();
+        assertThat(check.check(Map.of("web", 99L), 100 * SECOND)).isEmpty();
+        assertThat(check.check(Map.of("web", 100L), 200 * SECOND))
+                .map(Finding::subject)
+                .containsExactly("web");
+        assertThat(check.check(Map.of("web", 100L), 301 * SECOND))
+                .as("half the threshold remains")
+                .hasSize(1);
+        assertThat(check.check(Map.of("web", 100L), 401 * SECOND)).isEmpty();
+        assertThat(check.check(Map.of("web", 99L), 402 * SECOND))
+                .as("the counter was reset")
+                .hasSize(1);
+    }
+
+    @Test
+    void reportsOnlyTheApplicationsWithTheMostRejectedCalls() {
+        Map<String, Long> totals = IntStream.rangeClosed(0, RejectionCheck.MAX_APPLICATIONS)
+                .boxed()
+                .collect(Collectors.toMap(i -> "a" + i, i -> 100L + i));
+
+        assertThat(new RejectionCheck("n1", SETTINGS).check(totals, 0))
+                .map(Finding::subject)
+                .hasSize(RejectionCheck.MAX_APPLICATIONS)
+                .doesNotContain("a0");
+    }
+
+    private static TokenDetails token(PinStanding soPin) {
+        TokenView view = new TokenView(
+                new SlotId(0), true, "payments", "0", true, PinStanding.COUNT_LOW, soPin, 0, 0, 1, 4, 64, 0);
+        TokenDetails.PinStatus status = new TokenDetails.PinStatus(1, List.of());
+        return new TokenDetails(new TokenDescription(view, 0, 0, 0, 0, 0, 0), 0, status, status);
+    }
+
+    @Test
+    void asksTokensOnlyAfterAChangeAndKeepsALockWhileTheyAreUnreachable() {
+        Map<SlotId, TokenDetails> tokens = new ConcurrentHashMap<>(Map.of(new SlotId(0), token(PinStanding.LOCKED)));
+        AtomicInteger asked = new AtomicInteger();
+        PinCheck check = new PinCheck(
+                1,
+                slot -> {
+                    asked.incrementAndGet();
+                    return Optional.ofNullable(tokens.get(slot));
+                },
+                0);
+
+        check.refresh(1, 0);
+        check.refresh(2, SECOND);
+        check.refresh(1, 100 * SECOND);
+        assertThat(asked).hasValue(1);
+
+        tokens.clear();
+        check.refresh(2, 100 * SECOND);
+        assertThat(check.isComplete()).isFalse();
+        assertThat(check.findings())
+                .containsExactly(Finding.shared(
+                        AlertKind.PIN_LOCKED, "payments", "The SO PIN in slot 0 is locked for everyone."));
+
+        tokens.put(new SlotId(0), token(PinStanding.CLEAR));
+        check.refresh(2, 105 * SECOND);
+        assertThat(check.findings()).isEmpty();
+    }
+}

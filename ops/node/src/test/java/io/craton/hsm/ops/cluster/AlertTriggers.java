@@ -1,0 +1,194 @@
+package io.craton.hsm.ops.cluster;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Shell;
+import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.config.ConfigurationException;
+import io.craton.hsm.ops.config.NodeConfiguration;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Causes the condition of each alert on a real cluster. A new alert does not compile without a case here. */
+final class AlertTriggers {
+    /** Short delays and low thresholds. */
+    private static final String SETTINGS = """
+            alerts { delay-seconds = 2, lag-entries = 3, rejected-calls = 3, rejected-calls-seconds = 20 }
+            alerts.disk-free-megabytes = 100
+            """;
+
+    /** The words of {@code fault_shim.c}. */
+    private static final int WRITES_FAIL = 1;
+
+    private static final int FREE_MEGABYTES = 3;
+    private static final int SYNC_MILLIS = 4;
+
+    /** Ends a condition. */
+    @FunctionalInterface
+    interface Repair {
+        void run() throws IOException;
+    }
+
+    /** @param subject a part of the subject that the alert must have */
+    record Caused(String subject, Repair repair) {}
+
+    private final TestCluster cluster;
+    private final AdminProgram admin;
+    private final String victim;
+    private final NodeConfiguration configuration;
+    private final Path directory;
+    private final Path words;
+
+    /** @param victim the node that fails; it is the only node, or one of n2 and n3 */
+    AlertTriggers(TestCluster cluster, String victim, Path directory) throws IOException, ConfigurationException {
+        this.cluster = cluster;
+        this.admin = AdminProgram.demo(cluster, directory);
+        this.victim = victim;
+        this.configuration = NodeConfiguration.load(cluster.home().resolve(victim + "/node.conf"));
+        this.directory = directory;
+        this.words = Files.write(directory.resolve("words"), new byte[(SYNC_MILLIS + 1) * Long.BYTES]);
+    }
+
+    static TestCluster startCluster(int nodes, String moreSettings) {
+        return TestCluster.up(nodes, home -> {
+            for (int node = 1; node <= nodes; node++) {
+                Files.writeString(
+                        home.resolve("n" + node + "/node.conf"), SETTINGS + moreSettings, StandardOpenOption.APPEND);
+            }
+        });
+    }
+
+    /** Restarts the victim with the libraries that break its disk and its entropy source on demand. */
+    void restartVictim() throws IOException {
+        cluster.craton("down", victim);
+        Files.deleteIfExists(directory.resolve("stuck"));
+        cluster.start(
+                victim,
+                Map.of(
+                        "LD_PRELOAD",
+                        cluster.compile("fault_shim", "-shared", "-fPIC") + " "
+                                + cluster.compile("stuck_entropy", "-shared", "-fPIC"),
+                        "FAULT_SHIM",
+                        words.toString(),
+                        "FAULT_SHIM_DATA",
+                        configuration.node().dataDirectory().resolve("audit").toString(),
+                        "STUCK_ONCE_THERE",
+                        directory.resolve("stuck").toString()));
+    }
+
+    Caused cause(AlertKind kind) throws IOException {
+        String name = configuration.cluster().name();
+        return switch (kind) {
+            case NO_QUORUM -> new Caused(name, pause("n2", "n3"));
+            case NO_FAULT_TOLERANCE -> new Caused(name, pause(victim));
+            case NODE_UNREACHABLE -> new Caused(victim, pause(victim));
+            case SELF_TEST_FAILED -> {
+                Files.createFile(directory.resolve("stuck"));
+                yield new Caused(victim, this::restartVictim);
+            }
+            case AUDIT_LOG_PROBLEM, NODE_NOT_SERVING -> new Caused(victim, breakAuditLog());
+            case DISK_SPACE_LOW -> new Caused(victim, set(FREE_MEGABYTES, 99));
+            case DISK_ALMOST_FULL -> new Caused(victim, set(FREE_MEGABYTES, 19));
+            case CERTIFICATE_EXPIRING -> new Caused(" on " + victim, addAuthorityWithDaysLeft(5));
+            case CERTIFICATE_EXPIRED -> new Caused(" on " + victim, addAuthorityWithDaysLeft(-5));
+            case TLS_FILES_REJECTED ->
+                new Caused(victim, replace(configuration.tls().privateKey(), "not a key\n"));
+            case PIN_LOCKED -> new Caused(cluster.token(), sendWrongPins(5));
+            case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
+            case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
+            case NODE_DRAINED -> new Caused(victim, drain());
+            // Time causes it, if the configured age is short.
+            case BACKUP_OVERDUE -> new Caused(name, () -> admin.doneWhenAvailable("backup create"));
+        };
+    }
+
+    private Repair pause(String... nodes) {
+        List.of(nodes).forEach(node -> cluster.signal(node, "STOP"));
+        return cluster::repair;
+    }
+
+    private Repair drain() {
+        admin.doneWhenAvailable("cluster drain " + victim);
+        return () -> admin.doneWhenAvailable("cluster drain " + victim + " --off");
+    }
+
+    private Repair set(int word, long value) throws IOException {
+        try (FileChannel file = FileChannel.open(words, StandardOpenOption.WRITE)) {
+            ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
+            file.write(bytes.putLong(0, value), (long) word * Long.BYTES);
+        }
+        return () -> set(word, 0);
+    }
+
+    /** The node notices the fault when it writes its next record. */
+    private Repair breakAuditLog() throws IOException {
+        Repair repair = set(WRITES_FAIL, 1);
+        try (ApiClient api = ApiClient.demo(cluster.home(), victim)) {
+            assertThat(api.put("/api/v1/nodes/" + victim + "/drain", "{\"draining\":false}")
+                            .status())
+                    .isNotEqualTo(200);
+        }
+        return repair;
+    }
+
+    /** The victim is drained, because a slow leader would slow down the load instead. */
+    private Repair slowDownDiskUnderLoad() throws IOException {
+        Repair undrain = drain();
+        admin.doneWhenAvailable("node wait " + victim + " --for drained");
+        LoopClient load = cluster.loop(cluster.clientConfiguration("n1"), "generate", "lag", 120);
+        Repair speedUp = set(SYNC_MILLIS, 3_000);
+        return () -> {
+            speedUp.run();
+            load.stop();
+            load.await();
+            undrain.run();
+        };
+    }
+
+    /** Adds a CA that was created 100 days ago to those that the victim trusts. */
+    private Repair addAuthorityWithDaysLeft(int days) throws IOException {
+        Path store = Files.createTempDirectory(directory, "ca").resolve("store.p12");
+        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool") + " -keystore " + store
+                + " -storepass changeit -alias ca";
+        String pem = Shell.run(
+                "bash",
+                "-c",
+                keytool + " -genkeypair -keyalg EC -dname CN=former -ext bc:c -startdate -100d -validity "
+                        + (100 + days) + " 2>/dev/null && " + keytool + " -exportcert -rfc");
+        Path trusted = configuration.tls().ca();
+        return replace(trusted, Files.readString(trusted) + pem + "\n");
+    }
+
+    private static Repair replace(Path file, String content) throws IOException {
+        String before = Files.readString(file);
+        Path draft = Files.copy(file, file.resolveSibling("draft"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.move(Files.writeString(draft, content, StandardCharsets.US_ASCII), file, ATOMIC_MOVE);
+        return () -> replace(file, before);
+    }
+
+    private Repair sendWrongPins(int count) throws IOException {
+        Path wrong = Files.writeString(directory.resolve("wrong.pin"), "00000000");
+        String login = String.join(
+                " ", cluster.compile("p11_loop").toString(), cluster.module().toString(), cluster.token(), wrong.toString());
+        for (int i = 0; i < count; i++) {
+            cluster.run(
+                    Map.of("CRATON_HSM_CONFIG", cluster.clientConfiguration(victim).toString()),
+                    Duration.ofMinutes(2),
+                    "bash",
+                    "-c",
+                    "! " + login + " list - 0");
+        }
+        return () -> admin.doneWhenAvailable("token unlock --slot " + cluster.slot() + " --pin user");
+    }
+}
