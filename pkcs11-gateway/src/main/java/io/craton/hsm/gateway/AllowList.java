@@ -31,6 +31,9 @@ public final class AllowList {
     /** @param isBlocked whether the application no longer has the credential */
     private record Entry(Credential credential, RegisteredApplication application, boolean isBlocked) {}
 
+    /** The name under which refused clients are counted if they belong to no application. Not a valid name. */
+    static final String UNKNOWN_APPLICATION = "(unknown)";
+
     private static final Rejection UNKNOWN =
             new Rejection(Optional.empty(), "no registered application has this credential");
 

@@ -172,7 +172,7 @@ final class Connection implements Runnable {
         AllowList list = service.settings().admission().list();
         return switch (list.admit(identity)) {
             case AllowList.Rejection(Optional<String> name, String reason) -> {
-                name.ifPresent(service.settings().admission()::refused);
+                service.settings().admission().refused(name.orElse(AllowList.UNKNOWN_APPLICATION));
                 service.refusals().log(client.description(), reason);
                 yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
             }

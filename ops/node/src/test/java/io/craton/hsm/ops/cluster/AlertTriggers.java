@@ -180,10 +180,16 @@ final class AlertTriggers {
     private Repair sendWrongPins(int count) throws IOException {
         Path wrong = Files.writeString(directory.resolve("wrong.pin"), "00000000");
         String login = String.join(
-                " ", cluster.compile("p11_loop").toString(), cluster.module().toString(), cluster.token(), wrong.toString());
+                " ",
+                cluster.compile("p11_loop").toString(),
+                cluster.module().toString(),
+                cluster.token(),
+                wrong.toString());
         for (int i = 0; i < count; i++) {
             cluster.run(
-                    Map.of("CRATON_HSM_CONFIG", cluster.clientConfiguration(victim).toString()),
+                    Map.of(
+                            "CRATON_HSM_CONFIG",
+                            cluster.clientConfiguration(victim).toString()),
                     Duration.ofMinutes(2),
                     "bash",
                     "-c",

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import javax.management.remote.JMXConnector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Triggers every alert at n2 of three nodes, and observes it at n1: in the API, the command line, JMX, the log and the
@@ -69,8 +70,16 @@ class EveryAlertIT {
         }
     }
 
+    /** All alerts, unless {@code -Dcraton.alerts=ID,ID} selects some. */
+    static Stream<AlertKind> selected() {
+        String ids = System.getProperty("craton.alerts");
+        return ids == null
+                ? Stream.of(AlertKind.values())
+                : Stream.of(ids.split(",")).map(id -> AlertKind.named(id).orElseThrow());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("selected")
     void startsWithItsCauseAndEndsWithIt(AlertKind kind) throws IOException {
         Promtool promtool = new Promtool();
         if (kind == AlertKind.BACKUP_OVERDUE) {
