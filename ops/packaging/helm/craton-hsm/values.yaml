@@ -55,7 +55,8 @@ tls:
     # Further DNS names of the nodes, such as that of a load balancer.
     extraHosts: []
 
-# gateway.applications: the slots that each application sees. A certificate can restrict them further.
+# gateway.applications: imported once; afterwards, use "craton-admin application". The default admits every
+# certificate of the applications' CA to the slots that it lists. With [], only registered applications connect.
 applications:
   - {name: "*", slots: all}
 

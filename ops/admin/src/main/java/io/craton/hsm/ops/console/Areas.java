@@ -14,6 +14,7 @@ final class Areas {
 
         // Keys and who uses them
         new ObjectPages(api, writer).addTo(routes);
+        new ApplicationPages(api, writer).addTo(routes);
         new TokenPages(api, writer).addTo(routes);
         new SessionPages(api, writer).addTo(routes);
 

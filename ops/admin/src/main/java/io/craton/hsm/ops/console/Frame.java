@@ -39,7 +39,8 @@ public record Frame(
 
         OBJECTS("Keys and access", "/objects", "Keys", 'k', AdminOperation.OBJECT_LIST),
 
-        APPLICATIONS("Keys and access", "/applications", "Applications", 'a', AdminOperation.CLUSTER_SHOW),
+        APPLICATIONS(
+                "Keys and access", "/applications", "Applications", 'a', AdminOperation.APPLICATION_LIST_REGISTERED),
 
         TOKENS("Keys and access", "/slots", "Tokens", 't', AdminOperation.TOKEN_LIST),
 

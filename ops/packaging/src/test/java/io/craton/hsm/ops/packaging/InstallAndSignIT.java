@@ -30,6 +30,12 @@ class InstallAndSignIT {
                     .succeeds()
                     .out()
                     .replaceFirst("(?s).*Copy these files from (\\S+) .*", "$1");
+            node.shell("""
+                    cd /etc/craton-hsm/ca/operators
+                    officer='--certificate security-officer.pem --private-key security-officer.key'
+                    craton-admin application create web $officer &&
+                    craton-admin application grant web --slot 0 --all-keys --allow use,create $officer
+                    """).succeeds();
             application.install(Packages.deb("client-deb"));
             node.copy(files + "/.", application, "/etc/craton-hsm");
             assertThat(application.file("/etc/craton-hsm/client.conf"))

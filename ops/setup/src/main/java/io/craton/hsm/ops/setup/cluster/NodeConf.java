@@ -44,13 +44,13 @@ public final class NodeConf {
             gateway {
               socket = gateway.sock
               tls { host = %s, port = %s, authorities = %sapplications.pem, revocation-lists = [ %8$sapplications.crl ] }
-              # An application with a certificate from this CA can access the slots listed in its certificate.
-              applications = [ { name = "*", slots = all } ]
             }
             status { socket = status.sock }
             """;
 
     private static final String DEMO_ADMIN = """
+            # Imported at the first start: every certificate of the applications' CA can access the slots that it lists.
+            gateway.applications = [ { name = "*", slots = all } ]
             admin {
               port = %s
               operators {

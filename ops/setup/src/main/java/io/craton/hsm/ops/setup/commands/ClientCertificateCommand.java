@@ -19,11 +19,11 @@ import picocli.CommandLine.Parameters;
             "Issue, renew or revoke the certificate of an application on another machine.",
             "Creates a key, a certificate and a client configuration, and prints how to use them. Running it again"
                     + " replaces the files. The old certificate stays valid until it expires, so use --revoke first if"
-                    + " you want to withdraw access to a slot."
+                    + " its key may be known to others. 'craton-admin application' decides what it may use."
         },
         footer = {
             "%nExamples:",
-            "  ${ROOT-COMMAND-NAME} client-certificate --slots 0,2 web",
+            "  ${ROOT-COMMAND-NAME} client-certificate web",
             "  ${ROOT-COMMAND-NAME} client-certificate --revoke web"
         })
 public final class ClientCertificateCommand extends FilesCommand {
@@ -31,12 +31,16 @@ public final class ClientCertificateCommand extends FilesCommand {
 
     @SuppressWarnings("InlineFormatString") // Templates of many lines are easier to read on their own.
     private static final String ISSUED = """
-            Issued a certificate for the application %s, valid until %s and for %s.
+            Issued a certificate for the application %s, valid until %s.
             Copy these files from %s to /etc/craton-hsm on the application's machine:
               client.conf client.pem client.key ca.pem
             Install the PKCS#11 module there, and let only the application's user read client.key.
             To keep the files elsewhere, set CRATON_HSM_CONFIG to the path of client.conf.
             The application will connect to: %s
+            As a security officer, register it and grant it the keys that it needs:
+              craton-admin application create %1$s
+              craton-admin application grant %1$s --token TOKEN --key LABEL
+            Under a wildcard or an imported application, the certificate is valid for %s.
             """;
 
     @Parameters(paramLabel = "NAME", description = "The application.")
@@ -45,8 +49,8 @@ public final class ClientCertificateCommand extends FilesCommand {
     @Option(
             names = "--slots",
             paramLabel = "all|N,N...",
-            description = "The slots that the application can access (default: those of its previous certificate, or"
-                    + " slot 0).")
+            description = "Limit the certificate to these slots if a wildcard or an imported application admits it"
+                    + " (default: those of its previous certificate, or slot 0).")
     private @Nullable String slots;
 
     @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
@@ -76,11 +80,11 @@ public final class ClientCertificateCommand extends FilesCommand {
             print(ISSUED.formatted(
                     name,
                     date(issued.getNotAfter().toInstant()),
+                    applications.directory(name),
+                    String.join(" ", applications.gateways()),
                     granted.isEmpty()
                             ? "all slots"
-                            : (granted.size() == 1 ? "slot " : "slots ") + String.join(",", granted),
-                    applications.directory(name),
-                    String.join(" ", applications.gateways())));
+                            : (granted.size() == 1 ? "slot " : "slots ") + String.join(",", granted)));
         }
     }
 

@@ -48,8 +48,10 @@ public final class InitCommand extends FilesCommand {
                    --private-key %2$s/operators/security-officer.key
                  craton-admin token init --slot 0 --label first
                  craton-admin pin reset --slot 0
-            5. Issue a certificate for each application:
+            5. Issue a certificate for each application, register it, and grant it keys:
                  %s client-certificate --home %2$s NAME
+                 craton-admin application create NAME
+                 craton-admin application grant NAME --token first --key LABEL
             6. Keep %2$s on an encrypted disk, away from the nodes and their backups.
                It has the cluster key, without which no backup can be restored, and the keys of the CAs.
             7. Plan the renewals. Operators' certificates expire in %s days ("operator-certificate NAME").

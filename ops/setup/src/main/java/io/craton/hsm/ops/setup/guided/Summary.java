@@ -29,6 +29,8 @@ final class Summary {
               echo hello | sudo pkcs11-tool --module %6$s \\
                 --pin "$(sudo cat %4$s)" --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig
 
+            To let an application use a key, register it (see docs/operate/applications.md).
+
             Before you store keys that matter (see docs/install/cluster-setup.md):
 
               1. Add two more nodes. A single node has the only copy of your keys.

@@ -1,0 +1,27 @@
+package io.craton.hsm.ops.console;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/** The URL, commands and texts of an application. An imported name may contain any character. */
+public final class ApplicationLinks {
+    private ApplicationLinks() {}
+
+    public static String page(String name) {
+        return "/applications/"
+                + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** The words of a credential, to stand alone. */
+    public static String capitalised(String words) {
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    public static String command(String verb, String name) {
+        return "craton-admin application " + verb + " " + CommandLines.quoted(name);
+    }
+
+    public static String command(String verb, String name, String option, String value) {
+        return command(verb, name) + " " + option + " " + CommandLines.quoted(value);
+    }
+}
