@@ -93,17 +93,20 @@
   <table class="stack" aria-labelledby="credentials">
     <thead><tr><th scope="col">Identified by</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
     <tbody>
-      @for(JsonNode credential : credentials)
+      @for(JsonNode credential : credentials.valueStream().limit(8).toList())
         <tr>
           <th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th>
           <td class="do">@if(editable && credentials.size() > 1 && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Remove", about = credential.path("words").asText(), action = path + "/credentials/remove", fields = Map.of("credential", credential.path("text").asText()), cli = ApplicationLinks.command("set", name, "--remove-credential", credential.path("text").asText()), loss = "Processes with this credential lose their sessions, and no node admits them again.")@endif</td>
         </tr>
       @endfor
-      @for(JsonNode credential : application.path("blockedCredentials"))
+      @for(JsonNode credential : application.path("blockedCredentials").valueStream().limit(4).toList())
         <tr><th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th><td class="do">@template.ui.badge(text = "blocked", tone = "bad")</td></tr>
       @endfor
     </tbody>
   </table>
+  @if(credentials.size() > 8 || application.path("blockedCredentials").size() > 4)
+    <p class="muted small">There are more credentials. The command at the top of the page lists all of them.</p>
+  @endif
   @if(editable && !wildcard && frame.may(AdminOperation.APPLICATION_SET))
     <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields()`)</div>
   @endif

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -42,7 +43,7 @@ final class ApplicationPages implements Area {
         routes.change(Change.of(ONE + "/credentials/remove", AdminOperation.APPLICATION_SET, ONE, "Credential removed.")
                 .withBody(form -> Map.of("removeCredentials", List.of(form.text("credential")))));
         routes.change(Change.of(ONE + "/grant", AdminOperation.APPLICATION_GRANT, ONE, "Access granted.")
-                .withBody(form -> Map.of("grant", grant(form))));
+                .withBody(form -> Map.of("grant", canonical(grant(form)))));
         routes.change(Change.of(ONE + "/ungrant", AdminOperation.APPLICATION_UNGRANT, ONE, "Grant removed.")
                 .with("grant"));
         routes.change(Change.of(ONE + "/revoke", AdminOperation.APPLICATION_REVOKE, ONE, "Application revoked."));
@@ -145,7 +146,7 @@ final class ApplicationPages implements Area {
     }
 
     /** @param commonName used if the form has none */
-    static String credential(Form form, String commonName) {
+    private static String credential(Form form, String commonName) {
         String kind = form.text("kind");
         String value = form.text(kind).strip();
         return kind + ":" + (value.isEmpty() && kind.equals("cn") ? commonName : value);
@@ -161,6 +162,15 @@ final class ApplicationPages implements Area {
         };
         return field("slot", form.text("slot")) + " " + keys + " "
                 + field("allow", String.join(",", form.texts("allow")));
+    }
+
+    /** The audit log gets the same text as from the command line. The API explains an invalid grant. */
+    private static String canonical(String grant) {
+        try {
+            return Grant.parse(grant).text();
+        } catch (IllegalArgumentException e) {
+            return grant;
+        }
     }
 
     private static String field(String name, String value) {

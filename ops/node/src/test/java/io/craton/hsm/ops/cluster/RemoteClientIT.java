@@ -37,7 +37,7 @@ class RemoteClientIT {
                 .contains("Revoked all certificates of lost");
 
         assertThat(files).doesNotExist();
-        // A client that every node rejects keeps retrying until each call times out.
+        // A client whose TLS handshake every node rejects keeps retrying until each call times out.
         Awaitility.await()
                 .atMost(Duration.ofSeconds(150))
                 .untilAsserted(

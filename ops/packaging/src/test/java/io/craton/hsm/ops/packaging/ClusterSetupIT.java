@@ -115,9 +115,7 @@ class ClusterSetupIT {
         first.shell("""
                         echo 'approvals.node.add = 1' >>/etc/craton-hsm/node.conf
                         craton-hsm operator-certificate --roles approver,cluster-admin bob
-                        """
-                        + find("(?s)(sudo tee -a /etc/craton-hsm/node.conf.*?)```", page)
-                                .replace("sudo ", ""))
+                        """ + find("(?s)(officer=\".*?)```", page).replace("sudo ", ""))
                 .succeeds();
         first.service("craton-hsm").awaitServing();
 
