@@ -73,7 +73,7 @@ class ArchitectureTest {
     private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CORE, AUDIT);
     private static final Module CLUSTER = new Module(
             "ops/cluster",
-            "ops.config.. ops.members.. ops.keyring.. ops.backup.. ops.upgrade..",
+            "ops.config.. ops.members.. ops.keyring.. ops.backup.. ops.upgrade.. ops.applications..",
             CORE,
             RAFT,
             CRYPTO,

@@ -35,6 +35,7 @@ record OperatorService(Permission permission, Set<Operation> operations, Map<Ssp
                     Permission.MANAGE_OBJECTS,
                     ApplicationService.GENERATE.operations(),
                     Map.of(PIN, "W", SECRET_KEY, "GWZ", PRIVATE_KEY, "GWZ", PUBLIC_KEY, "GRWZ")),
+            new OperatorService(Permission.MANAGE_APPLICATIONS, Map.of()),
             new OperatorService(Permission.MANAGE_OPERATORS, Map.of(OPERATOR_SECRET, "Z")),
             new OperatorService(Permission.APPROVE_REQUESTS, Map.of()),
             new OperatorService(Permission.READ_AUDIT, Map.of()),
