@@ -65,7 +65,7 @@ final class ProviderResource {
                 "break-glass account",
                 List.of(
                         new Fact("Name", BreakGlass.ID.name()),
-                        new Fact("Second factor", "none; every use raises an alarm")),
+                        new Fact("Second factor", "none; every use is logged as a warning")),
                 groups(Map.of(BreakGlass.ID.name(), BreakGlass.ROLES))));
         return providers;
     }

@@ -114,12 +114,12 @@ final class ClusterChecks {
         List<Finding> found = new ArrayList<>();
         for (ClusterView.Certificate certificate : node.certificates()) {
             if (certificate.refused() != null) {
+                // Several listeners usually share their files. Equal details are shown once.
                 found.add(shared(
                         AlertKind.TLS_FILES_REJECTED,
                         node.name(),
-                        "It still uses the former files for " + certificate.use() + ", whose certificate expires at "
-                                + certificate.notAfter() + ": "
-                                + certificate.refused().reason() + "."));
+                        "Reason: " + certificate.refused().reason() + ". The certificate in use expires at "
+                                + certificate.notAfter() + "."));
             }
         }
         return found;

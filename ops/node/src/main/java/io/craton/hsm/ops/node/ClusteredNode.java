@@ -356,7 +356,10 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
             @Override
             public long tokenChanges() {
-                return raft.groups().stream().mapToLong(raft::lastChange).sum();
+                return raft.groups().stream()
+                        .filter(group -> !group.equals(GroupId.META))
+                        .mapToLong(raft::lastChange)
+                        .sum();
             }
 
             @Override

@@ -29,10 +29,11 @@ class AlertsIT {
             AdminProgram admin = AdminProgram.demo(cluster, directory);
             AlertTriggers triggers = new AlertTriggers(cluster, "n1", directory);
             eventually().untilAsserted(() -> assertThat(admin.done("status")).contains("No active alerts."));
-            promtool.expectNoAlert(Map.of("n1", node.scrape()));
-            promtool.expectAlertsForFailedScrapes(node.scrape());
+            String healthy = eventually().until(node::scrape, it -> !it.contains("\ncraton_alert_start_timestamp"));
+            promtool.expectNoAlert(Map.of("n1", healthy));
+            promtool.expectAlertsForFailedScrapes(healthy);
 
-            admin.done("backup create");
+            admin.doneWhenAvailable("backup create");
             triggers.cause(AlertKind.CERTIFICATE_EXPIRING);
             JsonNode expiring = node.awaitStart(AlertKind.CERTIFICATE_EXPIRING, "n1");
             eventually().until(() -> admin.run("status").exitCode(), code -> code == 8);
