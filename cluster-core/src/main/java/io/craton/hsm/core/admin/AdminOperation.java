@@ -357,7 +357,7 @@ public enum AdminOperation {
             DELETE,
             "/api/v1/token-sessions/{token-session}/objects/{object}",
             MANAGE_OBJECTS,
-            "Destroy an object",
+            "Destroy an object, or several objects of one key",
             Trait.APPROVAL),
     KEY_GENERATE(
             "key.generate",
@@ -366,6 +366,34 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Generate a private, sensitive, non-extractable key or key pair",
             Trait.APPROVAL),
+    KEY_LIST(
+            "key.list",
+            GET,
+            "/api/v1/token-sessions/{token-session}/keys",
+            MANAGE_OBJECTS,
+            "List the keys of a token with their use, each key pair as one entry"),
+    KEY_SHOW(
+            "key.show",
+            GET,
+            "/api/v1/token-sessions/{token-session}/keys/{key}",
+            MANAGE_OBJECTS,
+            "Show a key with its public key, certificates, statistics and users"),
+    KEY_IMPORT(
+            "key.import",
+            POST,
+            "/api/v1/token-sessions/{token-session}/imports",
+            MANAGE_OBJECTS,
+            "Import a private key, a public key or certificates from PEM",
+            Trait.APPROVAL,
+            Trait.SECRET),
+    KEY_CSR(
+            "key.csr",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/csr",
+            MANAGE_OBJECTS,
+            "Sign a certificate signing request with a key",
+            Trait.APPROVAL),
+    USAGE_SHOW("usage.show", GET, "/api/v1/usage", VIEW_STATUS, "Show the busiest keys and applications"),
 
     // Audit log
     AUDIT_STATUS("audit.status", GET, "/api/v1/audit/tree", VIEW_STATUS, "Show the integrity status of all audit logs"),

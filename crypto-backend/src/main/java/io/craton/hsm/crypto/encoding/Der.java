@@ -10,6 +10,8 @@ public final class Der {
     public static final int OCTET_STRING = 0x04;
     static final int OBJECT_IDENTIFIER = 0x06;
     public static final int SEQUENCE = 0x30;
+    static final int SET = 0x31;
+    static final int CONTEXT_0 = 0xa0;
     static final int CONTEXT_1 = 0xa1;
     static final int CONTEXT_0_PRIMITIVE = 0x80;
 

@@ -3,6 +3,7 @@ package io.craton.hsm.crypto.engine;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.crypto.encoding.EcdsaSignature;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;

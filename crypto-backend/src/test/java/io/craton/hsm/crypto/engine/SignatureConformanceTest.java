@@ -20,6 +20,7 @@ import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.Modules;
 import io.craton.hsm.crypto.Vectors;
 import io.craton.hsm.crypto.encoding.EcCurve;
+import io.craton.hsm.crypto.encoding.EcdsaSignature;
 import io.craton.hsm.crypto.key.KeyImport;
 import io.craton.hsm.crypto.selftest.BackendStatus;
 import java.math.BigInteger;

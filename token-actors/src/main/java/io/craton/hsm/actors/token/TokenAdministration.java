@@ -44,7 +44,7 @@ final class TokenAdministration {
     static final int MAX_SCANNED = 4_096;
 
     /**
-     * Maximum bytes of labels and IDs per reply. With the other attributes, the reply stays below the message limit.
+     * Maximum bytes of labels, IDs and public keys per reply. With the other attributes, the reply stays below the message limit.
      */
     private static final int MAX_TEXT_BYTES = 512 * 1024;
 
@@ -66,6 +66,14 @@ final class TokenAdministration {
             AttributeType.MODULUS_BITS,
             AttributeType.VALUE_LEN,
             AttributeType.LOCAL,
+            AttributeType.ENCAPSULATE,
+            AttributeType.DECAPSULATE,
+            AttributeType.EC_PARAMS,
+            AttributeType.PARAMETER_SET,
+            AttributeType.PUBLIC_KEY_INFO,
+            AttributeType.START_DATE,
+            AttributeType.END_DATE,
+            AttributeType.VENDOR_FIPS_APPROVED,
             AttributeType.DESTROYABLE);
 
     private final ObjectVault vault;
@@ -187,7 +195,9 @@ final class TokenAdministration {
                     .filter(attributes -> attributes.matches(it.wanted()) && hasLabel(attributes, part));
             if (seen.isPresent()) {
                 found.add(new ObjectSummary(reached, shown(seen.get())));
-                text += length(seen.get(), AttributeType.LABEL) + length(seen.get(), AttributeType.ID);
+                text += length(seen.get(), AttributeType.LABEL)
+                        + length(seen.get(), AttributeType.ID)
+                        + length(seen.get(), AttributeType.PUBLIC_KEY_INFO);
             }
         }
         return new TokenReply.Objects(List.copyOf(found), reached, !rest.hasNext());

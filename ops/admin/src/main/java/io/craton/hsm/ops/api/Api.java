@@ -70,7 +70,14 @@ public final class Api {
                         new ApplicationResource(node).routes(),
                         new TokenSessionResource(node, sessions).routes(),
                         new ObjectResource(node, sessions).routes(),
-                        new KeyResource(node, sessions).routes())
+                        new KeyResource(node, sessions).routes(),
+                        new KeyDetailResource(
+                                        node,
+                                        sessions,
+                                        configuration.crypto().policy().approvedOnly())
+                                .routes(),
+                        new KeyImportResource(node, sessions).routes(),
+                        new UsageResource(node).routes())
                 .flatMap(List::stream)
                 .<Route<?, ?>>map(route -> approvals.before(route))
                 .toList());

@@ -2,20 +2,19 @@ package io.craton.hsm.ops.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.HsmRequest;
-import io.craton.hsm.actors.HsmService;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,41 +24,54 @@ final class KeyResource {
     private static final int DEFAULT_SECRET_BITS = 256;
 
     /**
-     * @param type {@code rsa}, {@code ec}, {@code aes} or {@code generic-secret}
+     * @param type {@code rsa}, {@code ec}, {@code ed25519}, {@code aes} or {@code generic-secret}
+     * @param id hexadecimal; default: random for a key pair, none for a secret key
      * @param bits the size of an RSA modulus (default 3072) or a secret key (default 256)
      * @param curve the name of a {@link NamedCurve}, such as {@code p-384}; default {@code p-256}
-     * @param id hexadecimal
+     * @param usage {@code sign}, {@code encrypt}, {@code wrap} or {@code derive}, or several with commas; the default
+     *     depends on the type
      */
     record KeyRequest(
             String type,
             String label,
             @Nullable String id,
             @Nullable Integer bits,
-            @Nullable String curve) {}
+            @Nullable String curve,
+            @Nullable String usage) {}
 
-    /** @param publicKey absent for a secret key */
+    /**
+     * @param publicKey absent for a secret key
+     * @param id hexadecimal; empty if the key has none
+     */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Generated(String key, @Nullable String publicKey) {}
+    record Generated(String key, @Nullable String publicKey, String id) {}
 
-    private final NodeAccess access;
+    /** @param size the attribute that selects the size or curve */
+    private record Kind(KeyType type, Mechanism mechanism, Attributes.Builder size) {}
+
+    private final NodeAccess node;
     private final TokenSessions sessions;
 
-    KeyResource(NodeAccess access, TokenSessions sessions) {
-        this.access = access;
+    KeyResource(NodeAccess node, TokenSessions sessions) {
+        this.node = node;
         this.sessions = sessions;
     }
 
     List<Route<?, ?>> routes() {
-        return List.of(new Route<>(AdminOperation.KEY_GENERATE, KeyRequest.class, Generated.class, this::generate)
+        return List.of(new Route<>(
+                        AdminOperation.KEY_GENERATE,
+                        KeyRequest.class,
+                        Generated.class,
+                        call -> TokenAccess.of(node, sessions, call, access -> generate(access, call.request())))
                 .describedBy(call -> TokenWords.describe(
-                        access,
+                        node,
                         sessions,
                         call,
-                        token -> "Generate " + kind(call.request()) + " key "
+                        token -> "Generate " + words(call.request()) + " key "
                                 + ChangeSummary.quote(call.request().label()) + " in " + token.name())));
     }
 
-    private static String kind(KeyRequest request) {
+    private static String words(KeyRequest request) {
         int secretBits = Objects.requireNonNullElse(request.bits(), DEFAULT_SECRET_BITS);
         return switch (request.type()) {
             case "rsa" -> "the RSA-" + Objects.requireNonNullElse(request.bits(), DEFAULT_RSA_BITS);
@@ -70,120 +82,90 @@ final class KeyResource {
         };
     }
 
-    private RouteResult<Generated> generate(ApiCall<KeyRequest> call) {
-        return sessions.find(call.parameter("token-session"), call.caller().id())
-                .map(session -> ServingNode.hsm(access, hsm -> generate(hsm, session, call)))
-                .orElseGet(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
+    private static RouteResult<Generated> generate(TokenAccess access, KeyRequest request) {
+        return kind(request).then(kind -> {
+            String id = Objects.requireNonNullElseGet(
+                    request.id(), () -> kind.type().isSecret() ? "" : NewKeys.randomId());
+            return NewKeys.identity(request.label(), id)
+                    .then(identity -> KeyPurpose.parse(request.usage(), kind.type())
+                            .then(purposes -> {
+                                Function<ObjectClass, Attributes.Builder> common = objectClass -> identity.toBuilder()
+                                        .putAll(KeyPurpose.attributes(purposes, objectClass, kind.type()));
+                                return kind.type().isSecret()
+                                        ? secret(access, kind, common, id)
+                                        : pair(access, kind, common, id);
+                            }));
+        });
     }
 
-    private static RouteResult<Generated> generate(HsmService hsm, TokenSession session, ApiCall<KeyRequest> call) {
-        KeyRequest request = call.request();
-        Optional<Attributes> common = common(request);
-        if (common.isEmpty()) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The ID must be hexadecimal.");
-        }
+    private static RouteResult<Kind> kind(KeyRequest request) {
+        Attributes.Builder size = Attributes.builder();
         return switch (request.type()) {
             case "rsa" ->
-                pair(
-                        hsm,
-                        session,
-                        call,
+                RouteResult.of(new Kind(
+                        KeyType.RSA,
                         Mechanism.RSA_PKCS_KEY_PAIR_GEN,
-                        common.get().toBuilder()
-                                .put(
-                                        AttributeType.MODULUS_BITS,
-                                        request.bits() == null ? DEFAULT_RSA_BITS : request.bits())
-                                .build(),
-                        common.get());
+                        size.put(
+                                AttributeType.MODULUS_BITS,
+                                Objects.requireNonNullElse(request.bits(), DEFAULT_RSA_BITS))));
             case "ec" ->
                 curve(request)
-                        .map(curve -> pair(
-                                hsm,
-                                session,
-                                call,
+                        .then(curve -> RouteResult.of(new Kind(
+                                KeyType.EC,
                                 Mechanism.EC_KEY_PAIR_GEN,
-                                common.get().toBuilder()
-                                        .put(AttributeType.EC_PARAMS, curve.ecParams())
-                                        .build(),
-                                common.get()))
-                        .orElseGet(() -> RouteResult.refused(
-                                ProblemKind.MALFORMED_REQUEST,
-                                "Unknown curve. Supported curves: "
-                                        + Arrays.stream(NamedCurve.values())
-                                                .map(NamedCurve::toString)
-                                                .collect(Collectors.joining(", "))
-                                        + "."));
-            case "aes" -> secret(hsm, session, call, Mechanism.AES_KEY_GEN, common.get());
-            case "generic-secret" -> secret(hsm, session, call, Mechanism.GENERIC_SECRET_KEY_GEN, common.get());
+                                size.put(AttributeType.EC_PARAMS, curve.ecParams()))));
+            case "ed25519" ->
+                RouteResult.of(new Kind(
+                        KeyType.EC_EDWARDS,
+                        Mechanism.EC_EDWARDS_KEY_PAIR_GEN,
+                        size.put(AttributeType.EC_PARAMS, ParameterSet.ED25519.identifier())));
+            case "aes" -> secretKind(request, KeyType.AES, Mechanism.AES_KEY_GEN);
+            case "generic-secret" -> secretKind(request, KeyType.GENERIC_SECRET, Mechanism.GENERIC_SECRET_KEY_GEN);
             default ->
-                RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The type must be rsa, ec, aes or generic-secret.");
+                RouteResult.refused(
+                        ProblemKind.MALFORMED_REQUEST, "The type must be rsa, ec, ed25519, aes or generic-secret.");
         };
     }
 
-    private static Optional<Attributes> common(KeyRequest request) {
-        Attributes.Builder common = Attributes.builder()
-                .put(AttributeType.TOKEN, true)
-                .put(AttributeType.LABEL, Octets.wrap(request.label().getBytes(StandardCharsets.UTF_8)));
-        try {
-            return Optional.of(
-                    request.id() == null
-                            ? common.build()
-                            : common.put(AttributeType.ID, Octets.ofHex(request.id()))
-                                    .build());
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+    private static RouteResult<NamedCurve> curve(KeyRequest request) {
+        return NamedCurve.named(Objects.requireNonNullElse(request.curve(), NamedCurve.P_256.toString()))
+                .map(RouteResult::of)
+                .orElseGet(() -> RouteResult.refused(
+                        ProblemKind.MALFORMED_REQUEST,
+                        "Unknown curve. Supported curves: "
+                                + Arrays.stream(NamedCurve.values())
+                                        .map(NamedCurve::toString)
+                                        .collect(Collectors.joining(", "))
+                                + "."));
     }
 
-    private static Optional<NamedCurve> curve(KeyRequest request) {
-        return request.curve() == null ? Optional.of(NamedCurve.P_256) : NamedCurve.named(request.curve());
+    private static RouteResult<Kind> secretKind(KeyRequest request, KeyType type, Mechanism mechanism) {
+        int bits = Objects.requireNonNullElse(request.bits(), DEFAULT_SECRET_BITS);
+        return bits <= 0 || bits % 8 != 0
+                ? RouteResult.refused(
+                        ProblemKind.MALFORMED_REQUEST,
+                        "The size of a secret key must be a positive multiple of 8 bits.")
+                : RouteResult.of(
+                        new Kind(type, mechanism, Attributes.builder().put(AttributeType.VALUE_LEN, bits / 8)));
     }
 
     private static RouteResult<Generated> pair(
-            HsmService hsm,
-            TokenSession session,
-            ApiCall<KeyRequest> call,
-            Mechanism mechanism,
-            Attributes publicKey,
-            Attributes common) {
-        Attributes privateKey = common.toBuilder()
-                .put(AttributeType.PRIVATE, true)
-                .put(AttributeType.SENSITIVE, true)
-                .put(AttributeType.EXTRACTABLE, false)
-                .build();
-        return RouteResult.of(
-                session.use(
-                        call.deadlineNanos(),
-                        it -> hsm.ask(
-                                it,
-                                new HsmRequest.GenerateKeyPair(
-                                        session.handle(), mechanism, Template.of(publicKey), Template.of(privateKey)))),
-                created -> new Generated(text(created.privateKey()), text(created.publicKey())));
+            TokenAccess access, Kind kind, Function<ObjectClass, Attributes.Builder> common, String id) {
+        Attributes publicKey =
+                common.apply(ObjectClass.PUBLIC_KEY).putAll(kind.size().build()).build();
+        Attributes privateKey =
+                NewKeys.protectedKey(common.apply(ObjectClass.PRIVATE_KEY).build());
+        return access.ask(session -> new HsmRequest.GenerateKeyPair(
+                        session, kind.mechanism(), Template.of(publicKey), Template.of(privateKey)))
+                .then(pair -> RouteResult.of(
+                        new Generated(KeyEntry.handle(pair.privateKey()), KeyEntry.handle(pair.publicKey()), id)));
     }
 
     private static RouteResult<Generated> secret(
-            HsmService hsm, TokenSession session, ApiCall<KeyRequest> call, Mechanism mechanism, Attributes common) {
-        Integer request = call.request().bits();
-        int bits = request == null ? DEFAULT_SECRET_BITS : request;
-        if (bits <= 0 || bits % 8 != 0) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "The size of a secret key must be a positive multiple of 8 bits.");
-        }
-        Attributes template = common.toBuilder()
-                .put(AttributeType.VALUE_LEN, bits / 8)
-                .put(AttributeType.PRIVATE, true)
-                .put(AttributeType.SENSITIVE, true)
-                .put(AttributeType.EXTRACTABLE, false)
-                .build();
-        return RouteResult.of(
-                session.use(
-                        call.deadlineNanos(),
-                        it -> hsm.ask(
-                                it, new HsmRequest.GenerateKey(session.handle(), mechanism, Template.of(template)))),
-                created -> new Generated(text(created), null));
-    }
-
-    private static String text(ObjectHandle handle) {
-        return Long.toUnsignedString(handle.value());
+            TokenAccess access, Kind kind, Function<ObjectClass, Attributes.Builder> common, String id) {
+        Attributes key = NewKeys.protectedKey(
+                common.apply(ObjectClass.SECRET_KEY).putAll(kind.size().build()).build());
+        return access.ask(session -> new HsmRequest.GenerateKey(session, kind.mechanism(), Template.of(key)))
+                .then(handle -> RouteResult.of(new Generated(KeyEntry.handle(handle), null, id)));
     }
 }

@@ -8,6 +8,8 @@ import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.Page;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, shows and destroys the objects that a token session can see. */
@@ -41,6 +44,9 @@ final class ObjectResource {
     /** @param next the cursor of the next page; absent on the last */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Objects(List<ObjectView> objects, @Nullable String next) {}
+
+    /** @param with the handles of further objects to destroy, such as a key's public key, separated by commas */
+    record Destruction(@Nullable String with) implements Route.OnRecord {}
 
     private final NodeAccess access;
     private final TokenSessions sessions;
@@ -65,11 +71,19 @@ final class ObjectResource {
                         call -> within(call, session -> object(call, handle -> show(session, handle, call)))),
                 new Route<>(
                                 AdminOperation.OBJECT_DESTROY,
-                                Nothing.class,
+                                Destruction.class,
                                 Done.class,
-                                call -> within(call, session -> object(call, handle -> destroy(session, handle, call))))
-                        .describedBy(call -> within(
-                                call, session -> object(call, handle -> describeDestruction(session, handle, call)))));
+                                call -> TokenAccess.of(
+                                        access,
+                                        sessions,
+                                        call,
+                                        token -> targets(token, call).then(objects -> destroy(token, objects))))
+                        .describedBy(call -> TokenAccess.of(
+                                access,
+                                sessions,
+                                call,
+                                token -> targets(token, call)
+                                        .then(objects -> describeDestruction(token, objects, call)))));
     }
 
     private <R> RouteResult<R> within(ApiCall<?> call, Function<TokenSession, RouteResult<R>> next) {
@@ -150,23 +164,39 @@ final class ObjectResource {
                         attributes -> ObjectView.whole(object, attributes)));
     }
 
-    private RouteResult<ChangeSummary> describeDestruction(
-            TokenSession session, ObjectHandle handle, ApiCall<Nothing> call) {
-        return show(session, handle, call)
-                .then(object -> TokenWords.describe(
-                        access,
-                        session.handle().slot(),
-                        call,
-                        token -> "Destroy " + object.inWords() + " in " + token.name()));
+    /** Reads all objects first, so that a mistake in the request destroys none. */
+    private static RouteResult<List<ObjectSummary>> targets(TokenAccess token, ApiCall<Destruction> call) {
+        String with = call.request().with();
+        List<String> handles = Stream.concat(
+                        Stream.of(call.parameter("object")),
+                        with == null ? Stream.empty() : Stream.of(with.split(",", -1)))
+                .distinct()
+                .toList();
+        if (handles.size() > KeyGroup.MAX_OBJECTS) {
+            return RouteResult.refused(
+                    ProblemKind.TOO_LARGE, "A request can destroy at most " + KeyGroup.MAX_OBJECTS + " objects.");
+        }
+        return token.objects(handles)
+                .then(objects -> objects.stream().allMatch(it -> it.attributes().flag(AttributeType.DESTROYABLE))
+                        ? RouteResult.of(objects)
+                        : new RouteResult.Refused<>(Problem.of(
+                                Fault.ACTION_PROHIBITED,
+                                "An object is marked as not destroyable. Nothing was destroyed.")));
     }
 
-    private RouteResult<Done> destroy(TokenSession session, ObjectHandle object, ApiCall<Nothing> call) {
-        return ServingNode.hsm(
-                access,
-                hsm -> RouteResult.of(
-                        session.use(
-                                call.deadlineNanos(),
-                                it -> hsm.ask(it, new HsmRequest.DestroyObject(session.handle(), object))),
-                        _ -> Done.DONE));
+    private RouteResult<ChangeSummary> describeDestruction(
+            TokenAccess token, List<ObjectSummary> objects, ApiCall<Destruction> call) {
+        String words = KeyWords.list(
+                objects.stream().map(object -> ObjectView.of(object).inWords()).toList());
+        return TokenWords.describe(access, token.slot(), call, it -> "Destroy " + words + " in " + it.name());
+    }
+
+    /** The first object goes last, so that a key is still there to try again if the request fails on the way. */
+    private static RouteResult<Done> destroy(TokenAccess token, List<ObjectSummary> objects) {
+        RouteResult<Outcome.Unit> result = RouteResult.of(Outcome.Unit.UNIT);
+        for (ObjectSummary object : objects.reversed()) {
+            result = result.then(_ -> token.ask(session -> new HsmRequest.DestroyObject(session, object.object())));
+        }
+        return result.then(_ -> RouteResult.of(Done.DONE));
     }
 }

@@ -85,7 +85,7 @@ public record ObjectView(
                 + (id == null || id.isEmpty() ? "" : " (ID " + id + ")");
     }
 
-    private static String word(Enum<?> constant) {
+    static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

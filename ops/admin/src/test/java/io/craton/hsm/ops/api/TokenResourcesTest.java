@@ -279,7 +279,11 @@ class TokenResourcesTest {
     private RouteResult<?> make(
             String session, String type, @Nullable String id, @Nullable Integer bits, @Nullable String curve) {
         return call(
-                "POST", SESSIONS + "/keys", new KeyRequest(type, "a label", id, bits, curve), "token-session", session);
+                "POST",
+                SESSIONS + "/keys",
+                new KeyRequest(type, "a label", id, bits, curve, null),
+                "token-session",
+                session);
     }
 
     private RouteResult<?> search(

@@ -1,14 +1,13 @@
-package io.craton.hsm.crypto.engine;
+package io.craton.hsm.crypto.encoding;
 
-import io.craton.hsm.crypto.encoding.Der;
 import java.security.SignatureException;
 import java.util.Arrays;
 
 /** Converts ECDSA signatures between fixed-width {@code r || s} (PKCS#11) and X9.62 DER (JCA). */
-final class EcdsaSignature {
+public final class EcdsaSignature {
     private EcdsaSignature() {}
 
-    static byte[] toFixed(byte[] der, int width) throws SignatureException {
+    public static byte[] toFixed(byte[] der, int width) throws SignatureException {
         try {
             Der.Reader outer = new Der.Reader(der);
             Der.Reader sequence = outer.enter(Der.SEQUENCE);
@@ -30,7 +29,7 @@ final class EcdsaSignature {
         System.arraycopy(magnitude, 0, target, end - magnitude.length, magnitude.length);
     }
 
-    static byte[] toDer(byte[] fixed) {
+    public static byte[] toDer(byte[] fixed) {
         int width = fixed.length / 2;
         return Der.element(
                 Der.SEQUENCE,

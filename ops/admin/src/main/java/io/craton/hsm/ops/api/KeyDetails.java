@@ -1,0 +1,114 @@
+package io.craton.hsm.ops.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.crypto.encoding.PemBlock;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything about one key except its secret.
+ *
+ * @param token the label of its token
+ * @param objects the main object first, each with all its public attributes
+ * @param protection sentences on whether the key can leave the token, and on its origin
+ * @param publicKey PEM; absent if there is none
+ * @param recorded whether the cluster records statistics
+ * @param days the last 30 days in UTC, oldest first
+ * @param recentUsers the most recent first
+ * @param permittedUsers the applications whose grants allow them to use the main object; absent if the cluster has no
+ *     registry of applications yet
+ * @param loss sentences on what destroying all its objects means
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record KeyDetails(
+        int slot,
+        String token,
+        KeyEntry key,
+        List<ObjectView> objects,
+        List<String> protection,
+        @Nullable String publicKey,
+        List<CertificateEntry> certificates,
+        boolean recorded,
+        List<UsesOfDay> days,
+        List<RecentUser> recentUsers,
+        @Nullable List<String> permittedUsers,
+        String loss) {
+
+    public record UsesOfDay(String date, long uses) {}
+
+    /** @param kind {@code application} or {@code operator} */
+    public record RecentUser(String name, String kind, long uses, String lastUsedAt) {}
+
+    static RouteResult<KeyDetails> of(
+            TokenAccess access, KeyGroup group, KeyEntry.Circumstances now, Optional<List<String>> permitted) {
+        return access.token()
+                .then(token -> access.statistics(group.handles(), true).then(statistics -> {
+                    KeyEntry key = KeyEntry.of(group, statistics, now);
+                    List<KeyHistory> histories = statistics.values().stream()
+                            .map(KeyStatistics::history)
+                            .toList();
+                    List<RecentUser> users = users(histories);
+                    Octets publicKey = KeyGroup.bytes(group.main(), AttributeType.PUBLIC_KEY_INFO);
+                    boolean recorded = access.admin().keyStatistics().areRecorded();
+                    return RouteResult.of(new KeyDetails(
+                            access.slot().value(),
+                            token.view().label(),
+                            key,
+                            group.objects().stream()
+                                    .map(object -> ObjectView.whole(object.object(), object.attributes()))
+                                    .toList(),
+                            KeyWords.protection(group.main().attributes()),
+                            publicKey.isEmpty() ? null : PemBlock.text("PUBLIC KEY", publicKey.toByteArray()),
+                            group.all(ObjectClass.CERTIFICATE).stream()
+                                    .flatMap(it -> CertificateEntry.of(it, group.main()).stream())
+                                    .toList(),
+                            recorded,
+                            days(histories, now.today()),
+                            users,
+                            permitted.orElse(null),
+                            KeyWords.loss(group, key, users, recorded)));
+                }));
+    }
+
+    private static List<UsesOfDay> days(List<KeyHistory> histories, LocalDate today) {
+        return today.minusDays(UsageLimits.MAX_DAYS - 1)
+                .datesUntil(today.plusDays(1))
+                .map(date -> {
+                    int day = Math.toIntExact(date.toEpochDay());
+                    return new UsesOfDay(
+                            date.toString(),
+                            histories.stream()
+                                    .mapToLong(it -> it.days().between(day, day))
+                                    .sum());
+                })
+                .toList();
+    }
+
+    private static List<RecentUser> users(List<KeyHistory> histories) {
+        Map<KeyUser, UseCount> users = new TreeMap<>();
+        histories.forEach(history ->
+                history.users().forEach(count -> users.merge(count.last().user(), count, UseCount::plus)));
+        return users.values().stream()
+                .sorted(Comparator.comparingLong(count -> -count.last().atMillis()))
+                .limit(UsageLimits.MAX_USERS_OF_KEY)
+                .map(count -> new RecentUser(
+                        count.last().user().name(),
+                        UsageView.kind(count.last().user()),
+                        count.uses(),
+                        KeyEntry.time(count.last())))
+                .toList();
+    }
+}

@@ -1,0 +1,178 @@
+package io.craton.hsm.ops.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.admin.ObjectSummary;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyType;
+import io.craton.hsm.core.object.NamedCurve;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.crypto.encoding.Der;
+import io.craton.hsm.crypto.encoding.KeyTemplates;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key with the objects that belong to it. Times are in ISO 8601. The statistics are absent for what happened before
+ * the cluster recorded them.
+ *
+ * @param key the handle of the main object
+ * @param kind {@code key-pair}, or the class of the main object
+ * @param id hexadecimal
+ * @param algorithm for example {@code RSA 3072}; empty for an object that is not a key
+ * @param usages what any of its objects may be used for
+ * @param state {@code active}, {@code not-yet-valid}, {@code expired}, {@code no-usage} or {@code not-approved}; the
+ *     token does not enforce the dates behind the second and third
+ * @param uses the number of successful operations with any of its objects
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record KeyEntry(
+        String key,
+        String kind,
+        String label,
+        String id,
+        @Nullable String keyType,
+        String algorithm,
+        List<String> usages,
+        String state,
+        @Nullable String validFrom,
+        @Nullable String validUntil,
+        int certificates,
+        @Nullable String createdAt,
+        @Nullable String createdBy,
+        @Nullable String lastUsedAt,
+        @Nullable String lastUsedBy,
+        long uses) {
+
+    static final List<String> STATES = List.of("active", "not-yet-valid", "expired", "no-usage", "not-approved");
+
+    /** What the state of a key depends on. */
+    record Circumstances(LocalDate today, boolean isApprovedMode) {}
+
+    static KeyEntry of(KeyGroup group, Map<ObjectHandle, KeyStatistics> statistics, Circumstances now) {
+        Attributes main = group.main().attributes();
+        Optional<UserAndTime> created = Optional.ofNullable(
+                        statistics.get(group.main().object()))
+                .flatMap(it -> it.totals().created());
+        Optional<UseCount> used = group.handles().stream()
+                .flatMap(handle -> Stream.ofNullable(statistics.get(handle)))
+                .flatMap(it -> it.totals().used().stream())
+                .reduce(UseCount::plus);
+        List<String> usages = KeyPurpose.USAGES.stream()
+                .filter(usage -> group.objects().stream()
+                        .anyMatch(object -> object.attributes().flag(usage)))
+                .map(ObjectView::word)
+                .toList();
+        return new KeyEntry(
+                handle(group.main().object()),
+                group.kind(),
+                label(group.main()),
+                KeyGroup.bytes(group.main(), AttributeType.ID).toHex(),
+                main.keyType().map(ObjectView::word).orElse(null),
+                main.keyType().map(type -> algorithm(type, main)).orElse(""),
+                usages,
+                state(main, now),
+                date(main, AttributeType.START_DATE).map(LocalDate::toString).orElse(null),
+                date(main, AttributeType.END_DATE).map(LocalDate::toString).orElse(null),
+                group.all(ObjectClass.CERTIFICATE).size(),
+                created.map(KeyEntry::time).orElse(null),
+                created.map(it -> it.user().name()).orElse(null),
+                used.map(it -> time(it.last())).orElse(null),
+                used.map(it -> it.last().user().name()).orElse(null),
+                used.map(UseCount::uses).orElse(0L));
+    }
+
+    static String handle(ObjectHandle handle) {
+        return Long.toUnsignedString(handle.value());
+    }
+
+    static String label(ObjectSummary object) {
+        return new String(KeyGroup.bytes(object, AttributeType.LABEL).toByteArray(), StandardCharsets.UTF_8);
+    }
+
+    /** To the second, so that the texts sort like the times. */
+    static String time(UserAndTime it) {
+        return Instant.ofEpochSecond(it.atMillis() / 1_000).toString();
+    }
+
+    private static String state(Attributes key, Circumstances now) {
+        Optional<ObjectClass> objectClass = key.objectClass();
+        if (now.isApprovedMode()
+                && objectClass.filter(ObjectClass::holdsKeyMaterial).isPresent()
+                && !key.flag(AttributeType.VENDOR_FIPS_APPROVED)) {
+            return "not-approved";
+        }
+        if (objectClass.filter(ObjectClass::isKey).isPresent()
+                && KeyPurpose.USAGES.stream().noneMatch(key::flag)) {
+            return "no-usage";
+        }
+        if (date(key, AttributeType.END_DATE).filter(now.today()::isAfter).isPresent()) {
+            return "expired";
+        }
+        return date(key, AttributeType.START_DATE).filter(now.today()::isBefore).isPresent()
+                ? "not-yet-valid"
+                : "active";
+    }
+
+    private static Optional<LocalDate> date(Attributes key, AttributeType type) {
+        try {
+            return key.bytes(type)
+                    .filter(date -> !date.isEmpty())
+                    .map(date -> LocalDate.parse(
+                            new String(date.toByteArray(), StandardCharsets.US_ASCII),
+                            DateTimeFormatter.BASIC_ISO_DATE));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    static String algorithm(KeyType type, Attributes key) {
+        return switch (type.form()) {
+            case RSA -> "RSA" + modulusBits(key).map(bits -> " " + bits).orElse("");
+            case EC ->
+                "EC"
+                        + key.bytes(AttributeType.EC_PARAMS)
+                                .flatMap(NamedCurve::of)
+                                .map(curve -> " " + curve)
+                                .orElse("");
+            case OCTETS ->
+                ParameterSet.of(type, key)
+                        .map(ParameterSet::name)
+                        .orElse(type.name())
+                        .replace('_', '-')
+                        .replaceFirst("^ED", "Ed");
+            case SECRET ->
+                (type == KeyType.GENERIC_SECRET ? "Secret" : type.name().replace('_', '-'))
+                        + key.number(AttributeType.VALUE_LEN)
+                                .map(bytes -> " " + bytes * 8)
+                                .orElse("");
+        };
+    }
+
+    /** Lists show neither the modulus of a private key nor its size. */
+    private static Optional<Integer> modulusBits(Attributes key) {
+        try {
+            Optional<Octets> info = key.bytes(AttributeType.PUBLIC_KEY_INFO);
+            return (info.isPresent() ? KeyTemplates.publicKey(info.get().toByteArray()) : key)
+                    .bytes(AttributeType.MODULUS)
+                    .map(modulus -> new BigInteger(1, modulus.toByteArray()).bitLength());
+        } catch (Der.MalformedException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.craton.hsm.ops.api;
+
+import io.craton.hsm.actors.admin.KeyStatisticsService;
+import io.craton.hsm.actors.admin.TokenUsage;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLimits;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows which keys and applications are the busiest. */
+final class UsageResource {
+    private static final int DEFAULT_DAYS = 2;
+    private static final int DEFAULT_LIMIT = 10;
+    private static final int MAX_LIMIT = 100;
+
+    /** Tokens that have not answered by then are left out. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** @param days the number of days in UTC, including today; default 2 */
+    record UsageRequest(@Nullable Integer days, @Nullable Integer limit) {}
+
+    private final NodeAccess node;
+
+    UsageResource(NodeAccess node) {
+        this.node = node;
+    }
+
+    List<Route<?, ?>> routes() {
+        return List.of(new Route<>(
+                AdminOperation.USAGE_SHOW,
+                UsageRequest.class,
+                UsageView.class,
+                call -> ServingNode.hsm(
+                        node,
+                        hsm -> ServingNode.admin(
+                                node, admin -> show(admin.keyStatistics(), hsm.slots(), call.request())))));
+    }
+
+    private static RouteResult<UsageView> show(KeyStatisticsService statistics, int slots, UsageRequest request) {
+        int days = Objects.requireNonNullElse(request.days(), DEFAULT_DAYS);
+        int limit = Objects.requireNonNullElse(request.limit(), DEFAULT_LIMIT);
+        if (days < 1 || days > UsageLimits.MAX_DAYS || limit < 1 || limit > MAX_LIMIT) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST,
+                    "The number of days must be between 1 and " + UsageLimits.MAX_DAYS
+                            + ", and the limit between 1 and " + MAX_LIMIT + ".");
+        }
+        LocalDate first = LocalDate.now(ZoneOffset.UTC).minusDays(days - 1L);
+        String since = first.atStartOfDay(ZoneOffset.UTC).toInstant().toString();
+        if (!statistics.areRecorded()) {
+            return RouteResult.of(new UsageView(false, since, List.of(), List.of(), List.of()));
+        }
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        List<Outcome<TokenUsage>> tokens = IntStream.range(0, slots)
+                .boxed()
+                .gather(Gatherers.mapConcurrent(
+                        slots, slot -> statistics.busiest(new SlotId(slot), first, limit, deadline)))
+                .toList();
+        return RouteResult.of(merged(tokens, since, limit));
+    }
+
+    private static UsageView merged(List<Outcome<TokenUsage>> tokens, String since, int limit) {
+        List<UsageView.BusyKey> keys = new ArrayList<>();
+        Map<KeyUser, Long> users = new TreeMap<>();
+        List<Integer> unavailable = new ArrayList<>();
+        for (int slot = 0; slot < tokens.size(); slot++) {
+            if (tokens.get(slot) instanceof Outcome.Done<TokenUsage>(TokenUsage usage)) {
+                for (TokenUsage.Key key : usage.keys()) {
+                    keys.add(new UsageView.BusyKey(
+                            slot,
+                            usage.token(),
+                            KeyEntry.handle(key.key()),
+                            key.label().orElse(null),
+                            key.uses(),
+                            KeyEntry.time(key.last()),
+                            key.last().user().name()));
+                }
+                usage.users().forEach(user -> users.merge(user.user(), user.uses(), Long::sum));
+            } else {
+                unavailable.add(slot);
+            }
+        }
+        return new UsageView(
+                true,
+                since,
+                keys.stream()
+                        .sorted(Comparator.comparingLong(key -> -key.uses()))
+                        .limit(limit)
+                        .toList(),
+                users.entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                        .limit(limit)
+                        .map(user -> new UsageView.BusyUser(
+                                user.getKey().name(), UsageView.kind(user.getKey()), user.getValue()))
+                        .toList(),
+                unavailable);
+    }
+}
