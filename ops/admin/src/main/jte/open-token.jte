@@ -1,28 +1,32 @@
 @import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
+@import java.util.List
+@import java.util.Map
 @param Frame frame
-@param JsonNode slots
-@param long ready
-@template.layout(frame = frame, content = @`
-@if(ready == 0)
-  <section class="empty"><h2>No tokens yet</h2><p>Objects are stored in tokens. Initialise a token first.</p><p><a class="button" href="/slots">Go to tokens</a></p></section>
+@param List<JsonNode> slots
+@param String key
+@template.layout(frame = frame, lead = slots.isEmpty() ? "" : "Open a token to see its keys. Without the user PIN, you see only public keys and certificates.", content = @`
+@if(slots.isEmpty())
+  @template.ui.empty(title = "No tokens yet", text = "Keys are stored in tokens. Create a token first.", content = @`<a class="button" href="/slots">Go to tokens</a>`)
 @else
-  <p class="lead">Open a token to see its objects. Without the user PIN, you see only public objects.</p>
-  <div class="cards">
+  <table class="stack">
+    <thead><tr><th scope="col">Token</th><th scope="col">Slot</th><th scope="col">Objects</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+    <tbody>
     @for(JsonNode slot : slots)
-      @if(slot.path("token").path("initialized").asBoolean())
-        !{String number = slot.path("slot").asText();}
-        <form class="card" method="post" action="/slots/${number}/open" autocomplete="off">
-          <input autocomplete="username" value="${"slot " + number}" hidden>
-          <h2>${slot.path("token").path("label").asText()}</h2>
-          <p class="muted">Slot ${number}, ${slot.path("token").path("objects").asText()} objects</p>
-          <input type="hidden" name="form-token" value="${frame.formToken()}">
-          <label for="${"pin-" + number}">User PIN</label>
-          <input id="${"pin-" + number}" name="pin" type="password" autocomplete="off" placeholder="optional">
-          <button type="submit">Open</button>
-        </form>
-      @endif
+      !{String label = slot.path("token").path("label").asText();}
+      <tr>
+        <th scope="row">${label}</th>
+        <td data-label="Slot">${slot.path("slot").asText()}</td>
+        <td data-label="Objects">${Format.count(slot.path("token").path("objects").asLong())}</td>
+        <td class="do">
+          @template.ui.dialog(frame = frame, label = "Open", about = "token " + label, action = "/slots/" + slot.path("slot").asText() + "/open", fields = Map.of("key", key), content = @`
+            @template.ui.field(label = "User PIN", name = "pin", type = "password", hint = "Leave it empty to see public objects only. The token closes after ten minutes without use.")
+          `)
+        </td>
+      </tr>
     @endfor
-  </div>
+    </tbody>
+  </table>
 @endif
 `)

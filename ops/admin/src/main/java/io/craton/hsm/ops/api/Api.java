@@ -74,7 +74,7 @@ public final class Api {
                         new KeyDetailResource(
                                         node,
                                         sessions,
-                                        configuration.crypto().policy().approvedOnly())
+                                        configuration.crypto().mechanisms().approvedOnly())
                                 .routes(),
                         new KeyImportResource(node, sessions).routes(),
                         new UsageResource(node).routes())

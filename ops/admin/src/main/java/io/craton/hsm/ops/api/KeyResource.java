@@ -14,6 +14,7 @@ import io.craton.hsm.core.object.Template;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,9 @@ final class KeyResource {
         int secretBits = Objects.requireNonNullElse(request.bits(), DEFAULT_SECRET_BITS);
         return switch (request.type()) {
             case "rsa" -> "the RSA-" + Objects.requireNonNullElse(request.bits(), DEFAULT_RSA_BITS);
-            case "ec" -> "the EC" + curve(request).map(curve -> " " + curve).orElse("");
+            case "ec" ->
+                "the EC" + namedCurve(request).map(curve -> " " + curve).orElse("");
+            case "ed25519" -> "the Ed25519";
             case "aes" -> "the AES-" + secretBits;
             case "generic-secret" -> "the " + secretBits + "-bit secret";
             default -> "the " + ChangeSummary.quote(request.type());
@@ -127,8 +130,12 @@ final class KeyResource {
         };
     }
 
+    private static Optional<NamedCurve> namedCurve(KeyRequest request) {
+        return request.curve() == null ? Optional.of(NamedCurve.P_256) : NamedCurve.named(request.curve());
+    }
+
     private static RouteResult<NamedCurve> curve(KeyRequest request) {
-        return NamedCurve.named(Objects.requireNonNullElse(request.curve(), NamedCurve.P_256.toString()))
+        return namedCurve(request)
                 .map(RouteResult::of)
                 .orElseGet(() -> RouteResult.refused(
                         ProblemKind.MALFORMED_REQUEST,

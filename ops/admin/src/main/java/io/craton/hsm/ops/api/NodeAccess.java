@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.api;
 
 import io.craton.hsm.actors.HsmService;
+import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -12,6 +14,7 @@ import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import java.util.List;
 import java.util.Optional;
 
 /** The API's view of the running node. A service is empty while the node starts or rejoins the cluster. Thread-safe. */
@@ -45,6 +48,16 @@ public interface NodeAccess {
 
     /** The active alerts. */
     AlertBoard alerts();
+
+    /** The counts of key uses on this node. */
+    default Optional<KeyUseCollector> keyUses() {
+        return Optional.empty();
+    }
+
+    /** The calls of each application on this node, the busiest first. Does not block. */
+    default List<ApplicationCounts> applicationCounts() {
+        return List.of();
+    }
 
     /** The audit logs. */
     AuditLogService audit();

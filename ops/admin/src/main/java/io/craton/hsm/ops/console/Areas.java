@@ -13,8 +13,9 @@ final class Areas {
         new MechanismPages(api, writer).addTo(routes);
 
         // Keys and who uses them
-        new ObjectPages(api, writer).addTo(routes);
         new ApplicationPages(api, writer).addTo(routes);
+        new KeyPages(api, writer).addTo(routes);
+        new KeyForms(api, writer).addTo(routes);
         new TokenPages(api, writer).addTo(routes);
         new SessionPages(api, writer).addTo(routes);
 

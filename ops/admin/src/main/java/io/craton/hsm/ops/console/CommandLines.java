@@ -16,12 +16,13 @@ final class CommandLines {
 
     private CommandLines() {}
 
-    static String objects(String slot) {
-        return "craton-admin object list --slot " + number(slot);
+    /** A {@code key} command for a token. */
+    static String keys(String command, String slot) {
+        return "craton-admin key " + command + " --slot " + number(slot);
     }
 
-    static String object(String slot, String object) {
-        return "craton-admin object show --slot " + number(slot) + " " + number(object);
+    static String key(String command, String slot, String handle) {
+        return keys(command, slot) + " --handle " + number(handle);
     }
 
     static String sessions(String slot) {

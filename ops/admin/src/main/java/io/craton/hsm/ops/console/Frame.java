@@ -37,7 +37,7 @@ public record Frame(
 
         ALERTS("", "/alerts", "Alerts", 'l', AdminOperation.ALERT_LIST),
 
-        OBJECTS("Keys and access", "/objects", "Keys", 'k', AdminOperation.OBJECT_LIST),
+        OBJECTS("Keys and access", "/keys", "Keys", 'k', AdminOperation.OBJECT_LIST),
 
         APPLICATIONS(
                 "Keys and access", "/applications", "Applications", 'a', AdminOperation.APPLICATION_LIST_REGISTERED),

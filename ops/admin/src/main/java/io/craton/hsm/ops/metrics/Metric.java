@@ -144,6 +144,19 @@ public record Metric<T>(
         });
     }
 
+    /** A counter with one sample for each combination of label values. JMX shows the sum. */
+    static <T> Metric<T> counterBy(
+            List<String> labels, String name, String help, Function<T, Map<List<String>, Long>> reader) {
+        return new Metric<>(name, Type.COUNTER, Unit.NONE, help, labels, 0L, source -> {
+            Map<List<String>, Long> values = reader.apply(source);
+            return new Reading(
+                    values.values().stream().mapToLong(Long::longValue).sum(),
+                    values.entrySet().stream()
+                            .map(it -> new Sample(it.getKey(), it.getValue()))
+                            .toList());
+        });
+    }
+
     private static <T> Metric<T> simple(
             String name, Type type, Unit unit, String help, Object zero, Function<T, Object> reader) {
         return new Metric<>(name, type, unit, help, List.of(), zero, source -> Reading.of(reader.apply(source)));

@@ -15,6 +15,8 @@ public final class Metrics {
             AlertMetrics.DISK,
             NodeMetrics.CRYPTO,
             NodeMetrics.GATEWAY,
+            UsageMetrics.APPLICATION,
+            UsageMetrics.KEY,
             NodeMetrics.AUTH,
             NodeMetrics.TLS,
             NodeMetrics.SELF_TEST);

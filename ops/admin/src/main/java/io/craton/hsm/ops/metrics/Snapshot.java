@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.metrics;
 
+import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.ClusterView;
@@ -54,6 +56,15 @@ public final class Snapshot {
 
     List<SignInCount> signIns() {
         return readings.signIns().get();
+    }
+
+    Optional<KeyUseCollector> keyUses() {
+        return readings.node().keyUses();
+    }
+
+    /** The busiest first. */
+    List<ApplicationCounts> applications() {
+        return readings.node().applicationCounts();
     }
 
     int slotCount() {

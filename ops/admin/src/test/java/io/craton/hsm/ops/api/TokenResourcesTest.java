@@ -209,9 +209,11 @@ class TokenResourcesTest {
         assertThat(value(call("GET", path, new Nothing(), "token-session", session, "object", object), ObjectView.class)
                         .attributes())
                 .isNotEmpty();
-        value(call("DELETE", path, new Nothing(), "token-session", session, "object", object), Done.class);
+        value(
+                call("DELETE", path, new ObjectResource.Destruction(null), "token-session", session, "object", object),
+                Done.class);
         assertRefused(
-                call("DELETE", path, new Nothing(), "token-session", session, "object", object),
+                call("DELETE", path, new ObjectResource.Destruction(null), "token-session", session, "object", object),
                 404,
                 "OBJECT_HANDLE_INVALID");
         assertRefused(call("GET", path, new Nothing(), "token-session", session, "object", "0"), 404, null);

@@ -94,6 +94,7 @@ public final class AdminCli {
         commands.put("cluster", ClusterCommands.class);
         commands.put("node", NodeCommands.class);
         commands.put("token", TokenCommands.class);
+        commands.put("key", KeyCommands.class);
         commands.put("object", ObjectCommands.class);
         commands.put("application", ApplicationCommands.class);
         commands.put("session", SessionCommands.class);

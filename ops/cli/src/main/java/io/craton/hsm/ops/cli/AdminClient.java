@@ -76,6 +76,11 @@ final class AdminClient {
                 .document();
     }
 
+    /** Calls a DELETE operation whose path is followed by a query. */
+    JsonNode delete(String path) throws CliException {
+        return exchange("DELETE", path, null).document();
+    }
+
     /** @param path from {@link AdminOperation#pathWith}, optionally followed by a query */
     JsonNode get(String path) throws CliException {
         int attempts = 1;

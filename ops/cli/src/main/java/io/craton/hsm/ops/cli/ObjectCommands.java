@@ -122,7 +122,7 @@ final class ObjectCommands {
                                     "objects")));
         }
 
-        private static void add(StringJoiner query, String name, @Nullable String value) {
+        static void add(StringJoiner query, String name, @Nullable String value) {
             if (value != null) {
                 query.add(name + "=" + encoded(value));
             }
@@ -171,7 +171,7 @@ final class ObjectCommands {
                 names = "--type",
                 required = true,
                 paramLabel = "TYPE",
-                description = "Key type: rsa, ec, aes or generic-secret.")
+                description = "Key type: rsa, ec, ed25519, aes or generic-secret.")
         private String type = "";
 
         @Option(names = "--label", required = true, paramLabel = "TEXT", description = "Key label.")
@@ -195,6 +195,9 @@ final class ObjectCommands {
                 description = "Curve of an EC key, for example p-384 or brainpoolP256r1 (default: p-256).")
         private @Nullable String curve;
 
+        @Option(names = "--usage", paramLabel = "LIST", description = KeyCommands.USAGE_HELP)
+        private @Nullable String usage;
+
         @Override
         public Integer call() throws CliException {
             return login.within(client(), this::generate);
@@ -213,6 +216,9 @@ final class ObjectCommands {
                 if (curve != null) {
                     body.put("curve", curve);
                 }
+                if (usage != null) {
+                    body.put("usage", usage);
+                }
                 JsonNode made = client.send(AdminOperation.KEY_GENERATE, body, session);
                 return done(made, created(made, keyId));
             } catch (CliException e) {
@@ -227,7 +233,7 @@ final class ObjectCommands {
 
         /** Programs match the two keys of a pair by their ID. It has to be unique, but is not secret. */
         static @Nullable String defaultId(String type) {
-            return type.equals("rsa") || type.equals("ec")
+            return type.equals("rsa") || type.equals("ec") || type.equals("ed25519")
                     ? UUID.randomUUID().toString().replace("-", "")
                     : null;
         }

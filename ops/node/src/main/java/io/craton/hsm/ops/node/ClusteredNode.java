@@ -1,12 +1,14 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.HsmService;
+import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -347,6 +349,18 @@ public final class ClusteredNode implements NodeAssembly.Running {
             public AuditLogService audit() {
                 return new AuditLogService(
                         audit.files(), audit.exports(), ClusteredNode.this::auditTree, audit::problems);
+            }
+
+            @Override
+            public Optional<KeyUseCollector> keyUses() {
+                return Optional.ofNullable(serving).map(ServingParts::keyUses);
+            }
+
+            @Override
+            public List<ApplicationCounts> applicationCounts() {
+                return Optional.ofNullable(serving)
+                        .map(ServingParts::applicationCounts)
+                        .orElseGet(List::of);
             }
 
             @Override

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.HsmService;
+import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ClusterAdmin;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
@@ -18,6 +19,7 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SignInEvent;
@@ -354,6 +356,14 @@ final class ServingParts implements AutoCloseable {
 
     ApplicationService applications() {
         return applications;
+    }
+
+    KeyUseCollector keyUses() {
+        return node.keyUses();
+    }
+
+    List<ApplicationCounts> applicationCounts() {
+        return node.traffic().counts();
     }
 
     List<OperationUse> operations() {

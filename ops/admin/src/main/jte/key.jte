@@ -1,0 +1,32 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.Frame
+@import io.craton.hsm.ops.console.KeyFormat
+@import java.util.List
+@import java.util.Map
+@param Frame frame
+@param JsonNode details
+@param boolean loggedIn
+@param String view
+!{JsonNode key = details.path("key");}
+!{String slot = details.path("slot").asText();}
+!{String path = "/slots/" + slot + "/keys/" + key.path("key").asText();}
+!{String selection = " --slot " + slot + " --handle " + key.path("key").asText();}
+!{boolean hasPublicPart = details.has("publicKey") || !details.path("certificates").isEmpty();}
+@template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + details.path("token").asText() + ".", actions = @`
+  <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
+  @if(loggedIn && frame.may(AdminOperation.OBJECT_DESTROY))
+    @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = path + "/destroy", loss = details.path("loss").asText(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + selection, fields = Map.of("with", KeyFormat.otherObjects(details)))
+  @endif
+`, content = @`
+@template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = hasPublicPart
+  ? List.of(path, "Overview", path + "?view=certificates", "Public key and certificates", path + "?view=attributes", "Attributes")
+  : List.of(path, "Overview", path + "?view=attributes", "Attributes"))
+@if(view.equals("certificates"))
+  @template.key-certificates(frame = frame, details = details, loggedIn = loggedIn, path = path, selection = selection)
+@elseif(view.equals("attributes"))
+  @template.key-attributes(details = details)
+@else
+  @template.key-overview(frame = frame, details = details)
+@endif
+`)

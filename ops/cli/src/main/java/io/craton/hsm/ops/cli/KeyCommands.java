@@ -1,0 +1,295 @@
+package io.craton.hsm.ops.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Keys as operators see them: a key pair and its certificates are one key. */
+@Command(
+        name = "key",
+        description = "List, inspect, generate, import and destroy keys, and see who uses them.",
+        subcommands = {
+            KeyCommands.ListKeys.class,
+            KeyCommands.Show.class,
+            KeyCommands.PublicKey.class,
+            KeyCommands.Certificates.class,
+            KeyCommands.Csr.class,
+            ObjectCommands.Generate.class,
+            KeyImportCommand.class,
+            KeyCommands.Destroy.class,
+            KeyCommands.Busiest.class
+        })
+final class KeyCommands {
+    static final String USAGE_HELP =
+            "What the key is for: sign, encrypt, wrap or derive, or several with commas (default: depends on the key type).";
+
+    private KeyCommands() {}
+
+    @Command(
+            name = "list",
+            description = {
+                "List the keys of a token, with their use.",
+                "",
+                "Example: craton-admin key list --token payments --unused-days 90"
+            })
+    static final class ListKeys extends AdminCommand {
+        @Mixin
+        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
+
+        @Option(names = "--search", paramLabel = "TEXT", description = "Part of the label, or a whole ID.")
+        private @Nullable String search;
+
+        @Option(
+                names = "--kind",
+                paramLabel = "KIND",
+                description = "key-pair, private-key, public-key, secret-key, certificate or data.")
+        private @Nullable String kind;
+
+        @Option(names = "--type", paramLabel = "TYPE", description = "Key type, for example rsa, ec or aes.")
+        private @Nullable String keyType;
+
+        @Option(names = "--usage", paramLabel = "USAGE", description = "A usage, for example sign or decrypt.")
+        private @Nullable String usage;
+
+        @Option(
+                names = "--state",
+                paramLabel = "STATE",
+                description = "active, not-yet-valid, expired, no-usage or not-approved.")
+        private @Nullable String state;
+
+        @Option(
+                names = "--unused-days",
+                paramLabel = "N",
+                description = "Only keys without a recorded use in the last N days.")
+        private @Nullable Integer unusedDays;
+
+        @Option(
+                names = "--sort",
+                paramLabel = "COLUMN",
+                description =
+                        "label (default), algorithm, id, state, created, last-used or uses. A leading minus reverses the order: --sort=-uses.")
+        private @Nullable String sort;
+
+        @Option(names = "--limit", paramLabel = "N", description = "Maximum number of keys, up to 1000 (default).")
+        private int limit = 1_000;
+
+        @Option(names = "--cursor", paramLabel = "TEXT", description = "Continue an earlier listing from this cursor.")
+        private @Nullable String cursor;
+
+        @Override
+        public Integer call() throws CliException {
+            StringJoiner query = new StringJoiner("&", "?", "").add("limit=" + limit);
+            ObjectCommands.Search.add(query, "search", search);
+            ObjectCommands.Search.add(query, "kind", kind);
+            ObjectCommands.Search.add(query, "keyType", keyType);
+            ObjectCommands.Search.add(query, "usage", usage);
+            ObjectCommands.Search.add(query, "state", state);
+            ObjectCommands.Search.add(query, "unusedDays", unusedDays == null ? null : unusedDays.toString());
+            ObjectCommands.Search.add(query, "sort", sort);
+            ObjectCommands.Search.add(query, "cursor", cursor);
+            return login.within(
+                    client(), (client, session) -> show(client.get(AdminOperation.KEY_LIST.pathWith(session) + query)));
+        }
+
+        private int show(JsonNode found) {
+            print(found, () -> KeyText.list(found.path("keys")));
+            new Paging().noteIfTruncated(this, found);
+            if (found.path("truncated").asBoolean()) {
+                note("The token has too many objects, so only the oldest were examined. Use --search to find others.");
+            }
+            if (!found.path("recorded").asBoolean()) {
+                note(KeyText.NOT_RECORDED);
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    /** A command that works on the details of one key. */
+    abstract static class OfKey extends AdminCommand {
+        @Mixin
+        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
+
+        @Mixin
+        private KeySelection key = new KeySelection();
+
+        @Override
+        public final Integer call() throws CliException {
+            key.check();
+            return login.within(client(), (client, session) -> run(client, session, key.details(client, session)));
+        }
+
+        abstract int run(AdminClient client, String session, JsonNode details) throws CliException;
+
+        final int printField(JsonNode details, String field, String text) {
+            print(JsonNodeFactory.instance.objectNode().set(field, details.get(field)), () -> text);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "show",
+            description = {
+                "Show a key: its usage, who created it, who may use it and who did.",
+                "",
+                "Example: craton-admin key show --token payments signing"
+            })
+    static final class Show extends OfKey {
+        @Override
+        int run(AdminClient client, String session, JsonNode details) {
+            print(details, () -> KeyText.details(details));
+            if (!details.path("recorded").asBoolean()) {
+                note(KeyText.NOT_RECORDED);
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "public-key",
+            description = {
+                "Print the public key as PEM.",
+                "",
+                "Example: craton-admin key public-key --token payments --public signing > signing.pem"
+            })
+    static final class PublicKey extends OfKey {
+        @Override
+        int run(AdminClient client, String session, JsonNode details) throws CliException {
+            if (!details.has("publicKey")) {
+                throw new CliException(ExitCode.FAILED, "this key has no public key");
+            }
+            return printField(details, "publicKey", details.path("publicKey").asText());
+        }
+    }
+
+    @Command(
+            name = "certificates",
+            description = {
+                "Print the certificates of a key as PEM.",
+                "",
+                "Example: craton-admin key certificates --token payments --public signing"
+            })
+    static final class Certificates extends OfKey {
+        @Override
+        int run(AdminClient client, String session, JsonNode details) throws CliException {
+            if (details.path("certificates").isEmpty()) {
+                throw new CliException(ExitCode.FAILED, "this key has no certificate");
+            }
+            return printField(
+                    details,
+                    "certificates",
+                    ClusterText.stream(details.path("certificates"))
+                            .map(it -> it.path("pem").asText())
+                            .collect(Collectors.joining()));
+        }
+    }
+
+    @Command(
+            name = "csr",
+            description = {
+                "Sign a certificate signing request with a key, and print it as PEM.",
+                "",
+                "Example: craton-admin key csr --token payments signing --subject CN=pay.example.com --san pay.example.com > signing.csr"
+            })
+    static final class Csr extends AdminCommand {
+        @Mixin
+        private TokenLogin login = new TokenLogin();
+
+        @Mixin
+        private KeySelection key = new KeySelection();
+
+        @Option(
+                names = "--subject",
+                required = true,
+                paramLabel = "NAME",
+                description = "Distinguished name, for example CN=pay.example.com,O=Example.")
+        private String subject = "";
+
+        @Option(
+                names = "--san",
+                paramLabel = "NAME",
+                description = "Subject alternative name: a DNS name, IP address, email address or URI. Repeatable.")
+        private List<String> names = new ArrayList<>();
+
+        @Override
+        public Integer call() throws CliException {
+            key.check();
+            return login.within(client(), (client, session) -> {
+                try (RequestBody body =
+                        new RequestBody().put("subject", subject).put("names", String.join(",", names))) {
+                    JsonNode signed = client.send(AdminOperation.KEY_CSR, body, session, key.handle(client, session));
+                    print(signed, () -> signed.path("csr").asText());
+                    return ExitCode.OK;
+                }
+            });
+        }
+    }
+
+    @Command(
+            name = "destroy",
+            description = {
+                "Destroy a key permanently, with its public key and certificates.",
+                "",
+                "Example: craton-admin key destroy --token payments old-signing"
+            })
+    static final class Destroy extends OfKey {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        int run(AdminClient client, String session, JsonNode details) throws CliException {
+            confirmation.require(() -> details.path("loss").asText());
+            List<String> objects = ClusterText.stream(details.path("objects"))
+                    .map(it -> it.path("object").asText())
+                    .toList();
+            String others = objects.size() == 1 ? "" : "?with=" + String.join(",", objects.subList(1, objects.size()));
+            return done(
+                    client.delete(AdminOperation.OBJECT_DESTROY.pathWith(session, objects.getFirst()) + others),
+                    "Key destroyed (" + (objects.size() == 1 ? "object " : "objects ") + String.join(", ", objects)
+                            + ").");
+        }
+    }
+
+    @Command(
+            name = "busiest",
+            description = {
+                "Show the most used keys and the most active applications of all tokens.",
+                "",
+                "Example: craton-admin key busiest --days 7"
+            })
+    static final class Busiest extends AdminCommand {
+        @Option(
+                names = "--days",
+                paramLabel = "N",
+                description = "Days in UTC including today, up to 30 (default: ${DEFAULT-VALUE}).")
+        private int days = 2;
+
+        @Option(
+                names = "--limit",
+                paramLabel = "N",
+                description = "Maximum number of keys and of applications (default: ${DEFAULT-VALUE}).")
+        private int limit = 10;
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode usage = client().get(AdminOperation.USAGE_SHOW.pathWith() + "?days=" + days + "&limit=" + limit);
+            print(usage, () -> KeyText.busiest(usage));
+            if (!usage.path("recorded").asBoolean()) {
+                note(KeyText.NOT_RECORDED);
+            }
+            if (!usage.path("unavailableSlots").isEmpty()) {
+                note("These slots did not answer and are missing: "
+                        + ClusterText.joined(usage.path("unavailableSlots")));
+            }
+            return ExitCode.OK;
+        }
+    }
+}
