@@ -33,7 +33,7 @@
     <section aria-labelledby="permitted">
       <h2 id="permitted">Permitted users</h2>
       @if(!details.has("permittedUsers"))
-        <p class="muted">Access is still defined in the configuration files of the nodes.</p>
+        <p class="muted">Not known while this node starts.</p>
       @elseif(details.path("permittedUsers").isEmpty())
         <p class="muted">No application has a grant to use this key.</p>
       @else

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.Input;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
@@ -98,7 +99,10 @@ final class KeyDetailResource {
     }
 
     private Optional<List<String>> permitted(SlotId slot, Attributes key) {
-        return Optional.empty();
+        return node.applications()
+                .map(registry -> registry.permitted(slot, key).stream()
+                        .map(RegisteredApplication::name)
+                        .toList());
     }
 
     private RouteResult<ChangeSummary> describe(TokenAccess access, ObjectSummary key, ApiCall<CsrRequest> call) {

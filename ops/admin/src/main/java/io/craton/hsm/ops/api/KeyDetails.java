@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param recorded whether the cluster records statistics
  * @param days the last 30 days in UTC, oldest first
  * @param recentUsers the most recent first
- * @param permittedUsers the applications whose grants allow them to use the main object; absent if the cluster has no
- *     registry of applications yet
+ * @param permittedUsers the applications whose grants allow them to use the main object; absent while the
+ *     node starts
  * @param loss sentences on what destroying all its objects means
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -152,6 +152,7 @@ final class KeyPages implements Area {
                 parameters.queryParam("sort").orElse("label"),
                 StreamSupport.stream(found.path("keys").spliterator(), false).toList(),
                 page,
+                Listing.PAGE_SIZE,
                 found.path("total").asInt());
     }
 

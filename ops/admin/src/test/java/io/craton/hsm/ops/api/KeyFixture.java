@@ -1,0 +1,154 @@
+package io.craton.hsm.ops.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.HsmRequest;
+import io.craton.hsm.actors.Input;
+import io.craton.hsm.actors.OperationSpec;
+import io.craton.hsm.actors.Peer;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.audit.Caller;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The routes for keys on a real in-memory node, called with JSON as a crypto officer who has opened the demo token. */
+public final class KeyFixture implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Fixture fixture = new Fixture();
+    private final String session;
+
+    public final RouteCaller.Caller caller = new RouteCaller.Caller(
+            new Operator(
+                    new OperatorId("certificate", "anne"), Set.of(Role.CRYPTO_OFFICER), SecondFactorUse.NOT_REQUIRED),
+            "192.0.2.1");
+
+    private final List<Route<?, ?>> routes = Stream.of(
+                    new SlotResource(fixture).routes(),
+                    new TokenSessionResource(fixture, fixture.sessions).routes(),
+                    new ObjectResource(fixture, fixture.sessions).routes(),
+                    new KeyResource(fixture, fixture.sessions).routes(),
+                    new KeyDetailResource(fixture, fixture.sessions, false).routes(),
+                    new KeyImportResource(fixture, fixture.sessions).routes(),
+                    new UsageResource(fixture).routes())
+            .flatMap(List::stream)
+            .toList();
+
+    public final RouteCaller api = new RouteCaller(routes, new MemoryTrail().operators());
+
+    public KeyFixture() {
+        fixture.node.initialize(new SlotId(0), "demo");
+        session = done(api.ask(
+                        caller,
+                        AdminOperation.TOKEN_SESSION_OPEN,
+                        Map.of("slot", "0"),
+                        Map.of(),
+                        json(Map.of("pin", "1234"))))
+                .path("tokenSession")
+                .asText();
+    }
+
+    public NodeAccess node() {
+        return fixture;
+    }
+
+    /** @param key the path variable for a key or an object; empty if the route has none */
+    public Reply call(AdminOperation operation, String key, Map<String, String> fields) {
+        Map<String, String> path = new HashMap<>();
+        operation
+                .variables()
+                .forEach(name -> path.put(name, name.equals(AdminOperation.TOKEN_SESSION) ? session : key));
+        return operation.method().hasBody()
+                ? api.ask(caller, operation, path, Map.of(), json(fields))
+                : api.ask(caller, operation, path, fields, new byte[0]);
+    }
+
+    public String generate(String type, String label) {
+        return done(call(AdminOperation.KEY_GENERATE, "", Map.of("type", type, "label", label)))
+                .path("key")
+                .asText();
+    }
+
+    public JsonNode list(Map<String, String> query) {
+        return done(call(AdminOperation.KEY_LIST, "", query));
+    }
+
+    public JsonNode show(String key) {
+        return done(call(AdminOperation.KEY_SHOW, key, Map.of()));
+    }
+
+    /** Runs requests as an application that has logged in, and waits until the token has its counts. */
+    public void as(String application, int times, Function<SessionHandle, HsmRequest<?>> request) {
+        ApplicationId id =
+                fixture.hsm.admit(new Peer.Named(application, "test")).application();
+        AtomicLong sequence = new AtomicLong();
+        Supplier<Call> calls = () -> {
+            Call call = new Call(
+                    id, sequence.incrementAndGet(), sequence.get(), System.nanoTime() + TimeUnit.MINUTES.toNanos(1), 0);
+            call.names().by(Caller.application(application, "test"));
+            return call;
+        };
+        SessionHandle handle = ((Outcome.Done<SessionHandle>)
+                        fixture.hsm.ask(calls.get(), new HsmRequest.OpenSession(new SlotId(0), true)))
+                .value();
+        var _ = fixture.hsm.ask(
+                calls.get(),
+                new HsmRequest.Login(
+                        handle,
+                        io.craton.hsm.core.id.Role.USER,
+                        Fixture.pin("1234").into(fixture.hsm.secrets())));
+        for (int i = 0; i < times; i++) {
+            var _ = fixture.hsm.ask(calls.get(), request.apply(handle));
+        }
+        fixture.node.keyUses().report().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+
+    public void sign(String application, String key, Mechanism mechanism, int times) {
+        OperationSpec use =
+                new OperationSpec(mechanism, MechanismParameters.None.NONE, new ObjectHandle(Long.parseLong(key)));
+        as(application, times, handle -> new HsmRequest.Sign(handle, use, Input.of(new byte[32])));
+    }
+
+    public static JsonNode done(Reply reply) {
+        return reply.answer().orElseThrow(() -> new AssertionError(reply));
+    }
+
+    public static String refusal(Reply reply) {
+        assertThat(reply).isInstanceOf(Reply.Refused.class);
+        return ((Reply.Refused) reply).detail();
+    }
+
+    private static byte[] json(Map<String, String> fields) {
+        return JSON.valueToTree(fields).toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void close() {
+        fixture.close();
+    }
+}
