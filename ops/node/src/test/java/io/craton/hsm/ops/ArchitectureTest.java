@@ -226,7 +226,8 @@ class ArchitectureTest {
         String internal = "adapter|backend|encoding|engine|integrity|key|memory|selftest";
         String exported =
                 "UsableKey|PartialOperation|SignedFile|SigningKey|GeneratedKeyPair|KeyImport|KeyPairParameters"
-                        + "|SecretMemory|SecretMemoryException|BackendStatus|SelfTest|SelfTestResult";
+                        + "|SecretMemory|SecretMemoryException|BackendStatus|SelfTest|SelfTestResult"
+                        + "|PemBlock|KeyTemplates|CertificationRequest|Der\\$MalformedException";
         noClasses()
                 .that(not(resideInAPackage(ROOT + "crypto..")))
                 .should()

@@ -86,10 +86,17 @@ final class NodeCollector {
         attempt(
                 "metrics",
                 () -> add(
-                        "metrics.txt", client.fetch(AdminOperation.METRICS_READ).text()));
+                        "metrics.txt",
+                        withoutKeyLabels(
+                                client.fetch(AdminOperation.METRICS_READ).text())));
         attempt("self-tests", () -> add("self-tests.json", client.call(AdminOperation.SELF_TEST_LIST)));
         attempt("audit status", () -> add("audit-status.json", client.call(AdminOperation.AUDIT_STATUS)));
         attempt("key replacement status", () -> add("key-status.json", client.call(AdminOperation.CLUSTER_KEY_SHOW)));
+    }
+
+    /** A bundle is given to others, who should not learn the labels of private keys. */
+    static String withoutKeyLabels(String metrics) {
+        return metrics.replaceAll("(?md)^craton_key_uses_total\\{.*\\n?", "");
     }
 
     private void attempt(String what, Step step) {

@@ -104,4 +104,10 @@ class SupportBundleTest {
         assertThat(result.files()).containsExactly("largest.txt");
         assertThat(result.missing().getFirst().what()).isEqualTo("one-more.txt");
     }
+
+    @Test
+    void leavesOutTheMetricsThatNameKeys() {
+        assertThat(NodeCollector.withoutKeyLabels("a 1\ncraton_key_uses_total{key=\"x\u2028y\"} 2\nb 3\n"))
+                .isEqualTo("a 1\nb 3\n");
+    }
 }
