@@ -60,7 +60,8 @@ tls:
 applications:
   - {name: "*", slots: all}
 
-# admin.operators.roles: the roles of each group of operators.
+# admin.operators.roles: the roles of each group of operators. They are imported only when the
+# cluster first starts. Afterwards, use `craton-admin operator grant` and `revoke`.
 roles:
   - {group: ou=viewers, roles: [viewer]}
   - {group: ou=operators, roles: [operator]}

@@ -3,8 +3,8 @@ package io.craton.hsm.auth;
 import io.craton.hsm.core.admin.Permission;
 import java.util.Set;
 
-/** A signed-in operator, with the roles assigned at sign-in. */
-public record Operator(OperatorId id, Set<Role> roles, SecondFactorUse secondFactor) {
+/** A signed-in operator. */
+public record Operator(OperatorId id, Set<Role> roles, SecondFactorUse secondFactor, Membership groups) {
     /** Whether a second factor was used at sign-in. */
     public enum SecondFactorUse {
         /** No role requires one, and none is enrolled. */
@@ -17,6 +17,11 @@ public record Operator(OperatorId id, Set<Role> roles, SecondFactorUse secondFac
 
     public Operator {
         roles = Set.copyOf(roles);
+    }
+
+    /** An operator whose groups are not known. */
+    public Operator(OperatorId id, Set<Role> roles, SecondFactorUse secondFactor) {
+        this(id, roles, secondFactor, Membership.UNKNOWN);
     }
 
     public boolean may(Permission permission) {

@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
  * @param name in the provider's spelling: 1 to {@value #MAX_NAME_BYTES} bytes of UTF-8, without control characters
  */
 public record OperatorId(String provider, String name) implements Comparable<OperatorId> {
+    /** The provider name of operators who use a client certificate. */
+    public static final String CERTIFICATE = "certificate";
+
     public static final int MAX_PROVIDER_BYTES = 32;
     public static final int MAX_NAME_BYTES = 256;
 
@@ -70,6 +73,14 @@ public record OperatorId(String provider, String name) implements Comparable<Ope
                 .strip()
                 .replaceAll("\\s+", " ");
         return isName(plain) ? new OperatorId(provider, plain) : this;
+    }
+
+    /**
+     * The same name at any provider counts as the same person, so that operators cannot approve their own requests by
+     * signing in another way.
+     */
+    public boolean isSamePerson(OperatorId other) {
+        return folded().name().equals(other.folded().name());
     }
 
     @Override

@@ -1,22 +1,30 @@
 package io.craton.hsm.auth;
 
+import io.craton.hsm.core.Octets;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Maps groups or claims to roles. It is an allow-list of exact names, without patterns or a default role. Immutable.
+ * Maps groups, claims and operators to roles. It is an allow-list of exact names, without patterns or a default role. Immutable.
  */
 public final class RoleMapping {
     public static final int MAX_ENTRIES = 1_024;
 
     private final Map<String, Set<Role>> rolesByGroup;
 
-    private RoleMapping(Map<String, Set<Role>> rolesByGroup) {
-        this.rolesByGroup = rolesByGroup;
+    private final Map<Octets, Set<Role>> rolesByDigest = new HashMap<>();
+    private final Map<String, Set<Role>> rolesByName;
+
+    /** @param rolesByGroup in the spelling that the provider returns */
+    public RoleMapping(Map<String, Set<Role>> rolesByGroup, Map<String, Set<Role>> rolesByName) {
+        this.rolesByGroup = Map.copyOf(rolesByGroup);
+        this.rolesByName = Map.copyOf(rolesByName);
+        rolesByGroup.forEach((group, roles) -> rolesByDigest.put(Membership.digest(group), roles));
     }
 
     /**
@@ -39,7 +47,7 @@ public final class RoleMapping {
                 throw new IllegalArgumentException("roles: the group '" + group + "' is listed twice");
             }
         });
-        return new RoleMapping(checked);
+        return new RoleMapping(checked, Map.of());
     }
 
     public static RoleMapping of(Map<String, Set<Role>> entries) {
@@ -50,6 +58,21 @@ public final class RoleMapping {
     public Set<Role> rolesOf(Collection<String> groups) {
         Set<Role> roles = EnumSet.noneOf(Role.class);
         groups.forEach(group -> roles.addAll(rolesByGroup.getOrDefault(group, Set.of())));
+        return roles;
+    }
+
+    /** The roles of the operator and of their groups. */
+    public Set<Role> rolesOf(Identity identity) {
+        Set<Role> roles = rolesOf(identity.groups());
+        roles.addAll(rolesByName.getOrDefault(identity.id().name(), Set.of()));
+        return roles;
+    }
+
+    /** The roles of a signed-in operator and of the groups that were recorded at sign-in. */
+    public Set<Role> rolesOf(OperatorId operator, Membership groups) {
+        Set<Role> roles = EnumSet.noneOf(Role.class);
+        roles.addAll(rolesByName.getOrDefault(operator.name(), Set.of()));
+        groups.digests().forEach(group -> roles.addAll(rolesByDigest.getOrDefault(group, Set.of())));
         return roles;
     }
 }

@@ -69,6 +69,18 @@ final class PermissionTableTest {
                 .doesNotContain(Permission.MANAGE_OBJECTS, Permission.APPROVE_REQUESTS);
     }
 
+    /** These permissions lead to keys: directly, through a token's PIN, or by granting access. */
+    @Test
+    void rolesThatOperateTheClusterCannotReachKeys() {
+        assertThat(PermissionTable.of(Set.of(Role.OPERATOR, Role.CLUSTER_ADMIN)))
+                .doesNotContain(
+                        Permission.MANAGE_OBJECTS,
+                        Permission.MANAGE_APPLICATIONS,
+                        Permission.MANAGE_TOKENS,
+                        Permission.MANAGE_OPERATORS,
+                        Permission.CHANGE_CLUSTER_KEY);
+    }
+
     @Test
     void rolesKeepTheirNumbersAndLabels() {
         assertThat(Role.values()).allSatisfy(role -> {

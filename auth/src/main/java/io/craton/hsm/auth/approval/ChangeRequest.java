@@ -71,19 +71,11 @@ public record ChangeRequest(
 
     /** Whether {@code operator} has approved the request, through any provider. */
     boolean isApprovedBy(OperatorId operator) {
-        return approvals.keySet().stream().anyMatch(approver -> isSamePerson(approver, operator));
+        return approvals.keySet().stream().anyMatch(approver -> approver.isSamePerson(operator));
     }
 
     boolean isRequestedBy(OperatorId operator) {
-        return isSamePerson(requester, operator);
-    }
-
-    /**
-     * The same name at any provider counts as the same person, so that operators cannot approve their own requests by
-     * signing in another way.
-     */
-    private static boolean isSamePerson(OperatorId one, OperatorId other) {
-        return one.folded().name().equals(other.folded().name());
+        return requester.isSamePerson(operator);
     }
 
     ChangeRequest approvedBy(OperatorId operator, long atMillis) {

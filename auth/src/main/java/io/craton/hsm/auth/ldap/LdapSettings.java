@@ -117,7 +117,8 @@ public record LdapSettings(
         return RoleMapping.of(rolesByGroup, LdapSettings::canonicalGroup);
     }
 
-    private static String canonicalGroup(String dn) {
+    /** The spelling of a DN in which groups are compared. */
+    public static String canonicalGroup(String dn) {
         try {
             return DN.normalize(dn);
         } catch (LDAPException e) {

@@ -1,6 +1,8 @@
 package io.craton.hsm.auth.signin;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.settings.AccessRules;
+import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInDecision;
@@ -31,7 +33,15 @@ public final class OperatorRegister {
     private final OperatorState state;
     private final Clock clock;
 
+    private final AccessRules rules;
+
+    /** A register that shows sessions with the roles with which they were opened. */
     public OperatorRegister(OperatorState state, Clock clock) {
+        this(state, clock, new AccessRules(OperatorSettings.BLANK));
+    }
+
+    public OperatorRegister(OperatorState state, Clock clock, AccessRules rules) {
+        this.rules = rules;
         this.state = state;
         this.clock = clock;
     }
@@ -98,14 +108,13 @@ public final class OperatorRegister {
         return entry(now, atMillis, id, sessions(now, atMillis).getOrDefault(id, List.of()));
     }
 
-    private static Map<OperatorId, List<SignedIn>> sessions(SignInState now, long atMillis) {
+    private Map<OperatorId, List<SignedIn>> sessions(SignInState now, long atMillis) {
         Map<OperatorId, List<SignedIn>> sessions = new TreeMap<>();
-        now.sessions().forEach((token, session) -> {
-            if (!session.isOver(atMillis)) {
-                sessions.computeIfAbsent(session.operator().id(), _ -> new ArrayList<>())
-                        .add(new SignedIn(shortId(token), session));
-            }
-        });
+        now.sessions()
+                .forEach((token, stored) -> rules.apply(stored, atMillis)
+                        .ifPresent(session -> sessions.computeIfAbsent(
+                                        session.operator().id(), _ -> new ArrayList<>())
+                                .add(new SignedIn(shortId(token), session))));
         return sessions;
     }
 

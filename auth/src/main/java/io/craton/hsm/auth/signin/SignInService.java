@@ -5,6 +5,7 @@ import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -14,6 +15,8 @@ import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.settings.AccessRules;
+import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.PendingSignIn;
@@ -49,8 +52,24 @@ public final class SignInService {
     private final Clock clock;
     private final SecureRandom random;
 
-    /** @param cluster the name that authenticator apps show */
-    public record Terms(String cluster, SecondFactorPolicy policy, SessionTerms sessions) {}
+    /**
+     * @param cluster the name that authenticator apps show
+     * @param rules applied to sessions each time they are used
+     */
+    public record Terms(String cluster, SecondFactorPolicy policy, SessionTerms sessions, AccessRules rules) {
+        /** Terms under which a session keeps the roles with which it was opened. */
+        public Terms(String cluster, SecondFactorPolicy policy, SessionTerms sessions) {
+            this(cluster, policy, sessions, new AccessRules(OperatorSettings.BLANK));
+        }
+
+        public Terms(String cluster, AccessRules rules) {
+            this(
+                    cluster,
+                    rules.settings().policy().secondFactor(),
+                    rules.settings().policy().sessions(),
+                    rules);
+        }
+    }
 
     public SignInService(OperatorState state, Terms terms, TotpSecrets secrets, Clock clock, SecureRandom random) {
         this.state = state;
@@ -96,17 +115,19 @@ public final class SignInService {
     }
 
     private SignIn admit(Identity identity, RoleMapping mapping, SecondFactorPolicy policy, SourceAddress source) {
-        Set<Role> roles = mapping.rolesOf(identity.groups());
+        Set<Role> roles = mapping.rolesOf(identity);
         if (roles.isEmpty()) {
             return SignIn.refused(Reason.NO_ROLE, identity.id() + " is not in any group that has a role");
         }
         boolean exempt = identity.id().equals(BreakGlass.ID);
-        boolean enrolled = state.current().secondFactor(identity.id()).isPresent();
+        SignInState now = state.current();
+        boolean enrolled = now.secondFactor(identity.id()).isPresent();
+        Membership groups = Membership.of(terms.rules().revision(), identity.groups(), mapping, now.roomForGroups());
         if (!exempt && (enrolled || policy.requires(roles))) {
-            return askForCode(identity, roles, enrolled, source);
+            return askForCode(identity, roles, groups, enrolled, source);
         }
-        Operator operator =
-                new Operator(identity.id(), roles, exempt ? SecondFactorUse.EXEMPT : SecondFactorUse.NOT_REQUIRED);
+        Operator operator = new Operator(
+                identity.id(), roles, exempt ? SecondFactorUse.EXEMPT : SecondFactorUse.NOT_REQUIRED, groups);
         SessionToken token = SessionToken.random(random);
         SignInDecision decision = state.submit(new SignInCommand.OpenSession(
                 clock.millis(), token.hash(), operator, source.text(), identity.session(), terms.sessions()));
@@ -115,14 +136,15 @@ public final class SignInService {
                 : new SignIn.Accepted(operator, token);
     }
 
-    private SignIn askForCode(Identity identity, Set<Role> roles, boolean enrolled, SourceAddress source) {
+    private SignIn askForCode(
+            Identity identity, Set<Role> roles, Membership groups, boolean enrolled, SourceAddress source) {
         if (!enrolled && !state.current().mayEnrol(identity.id(), clock.millis())) {
             return SignIn.refused(
                     Reason.NO_SECOND_FACTOR, identity.id() + " has no second factor and may not enrol one");
         }
         SessionToken pending = SessionToken.random(random);
         SignInDecision decision = state.submit(new SignInCommand.StartSignIn(
-                clock.millis(), pending.hash(), identity.id(), roles, source.text(), identity.session()));
+                clock.millis(), pending.hash(), identity.id(), roles, source.text(), identity.session(), groups));
         if (decision instanceof SignInDecision.Refused(Fault fault)) {
             return SignIn.refused(reasonOf(fault), identity.id() + ": " + fault);
         }
@@ -177,8 +199,7 @@ public final class SignInService {
         if (decision instanceof SignInDecision.Refused(Fault fault)) {
             return SignIn.refused(reasonOf(fault), signIn.get().operator() + ": " + fault);
         }
-        return new SignIn.Accepted(
-                new Operator(signIn.get().operator(), signIn.get().roles(), SecondFactorUse.SHOWN), session);
+        return new SignIn.Accepted(signIn.get().completed(), session);
     }
 
     private OptionalLong stepOf(PendingSignIn signIn, char[] code) {
@@ -202,24 +223,26 @@ public final class SignInService {
 
     /** The operator of an active session. Resets the session's idle timer. */
     public Optional<Operator> operator(SessionToken token) {
-        Octets hash = token.hash();
-        SignInDecision decision = state.submit(new SignInCommand.UseSession(clock.millis(), hash));
-        return decision instanceof SignInDecision.Accepted
-                ? state.current().session(hash, clock.millis()).map(SignInSession::operator)
-                : Optional.empty();
+        // The session is checked first, because using it would hide that it has exceeded a shortened idle limit.
+        return peek(token)
+                .filter(_ -> state.submit(new SignInCommand.UseSession(clock.millis(), token.hash()))
+                        instanceof SignInDecision.Accepted);
     }
 
     /** Like {@link #operator}, but does not reset the idle timer. */
     public Optional<Operator> peek(SessionToken token) {
-        return state.current().session(token.hash(), clock.millis()).map(SignInSession::operator);
+        return session(state.current(), token.hash()).map(SignInSession::operator);
+    }
+
+    private Optional<SignInSession> session(SignInState now, Octets token) {
+        long atMillis = clock.millis();
+        return now.session(token, atMillis).flatMap(session -> terms.rules().apply(session, atMillis));
     }
 
     /** Returns the token hashes whose sessions have ended. */
     public Set<Octets> ended(Set<Octets> tokens) {
         SignInState now = state.current();
-        return tokens.stream()
-                .filter(token -> now.session(token, clock.millis()).isEmpty())
-                .collect(Collectors.toUnmodifiableSet());
+        return tokens.stream().filter(token -> session(now, token).isEmpty()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether {@code operator} has enrolled a second factor. */

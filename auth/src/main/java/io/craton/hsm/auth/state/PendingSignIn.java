@@ -1,6 +1,8 @@
 package io.craton.hsm.auth.state;
 
 import io.craton.hsm.auth.Identity.ProviderSession;
+import io.craton.hsm.auth.Membership;
+import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
@@ -18,9 +20,26 @@ public record PendingSignIn(
         String source,
         Optional<ProviderSession> provider,
         long startedMillis,
-        Optional<Octets> enrolment) {
+        Optional<Octets> enrolment,
+        Membership groups) {
     public PendingSignIn {
         roles = Set.copyOf(roles);
+    }
+
+    /** A sign-in whose groups are not known. */
+    public PendingSignIn(
+            OperatorId operator,
+            Set<Role> roles,
+            String source,
+            Optional<ProviderSession> provider,
+            long startedMillis,
+            Optional<Octets> enrolment) {
+        this(operator, roles, source, provider, startedMillis, enrolment, Membership.UNKNOWN);
+    }
+
+    /** The operator, once a code has been accepted. */
+    public Operator completed() {
+        return new Operator(operator, roles, Operator.SecondFactorUse.SHOWN, groups);
     }
 
     public boolean isOver(long atMillis) {
@@ -28,6 +47,6 @@ public record PendingSignIn(
     }
 
     PendingSignIn enrolling(Octets sealedSecret) {
-        return new PendingSignIn(operator, roles, source, provider, startedMillis, Optional.of(sealedSecret));
+        return new PendingSignIn(operator, roles, source, provider, startedMillis, Optional.of(sealedSecret), groups);
     }
 }

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.state;
 
 import io.craton.hsm.auth.Identity.ProviderSession;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
@@ -32,8 +33,19 @@ public sealed interface SignInCommand {
             OperatorId operator,
             Set<Role> roles,
             String source,
-            Optional<ProviderSession> provider)
-            implements SignInCommand {}
+            Optional<ProviderSession> provider,
+            Membership groups)
+            implements SignInCommand {
+        public StartSignIn(
+                long atMillis,
+                Octets pending,
+                OperatorId operator,
+                Set<Role> roles,
+                String source,
+                Optional<ProviderSession> provider) {
+            this(atMillis, pending, operator, roles, source, provider, Membership.UNKNOWN);
+        }
+    }
 
     /** A secret was generated for an operator who may enrol. */
     record PrepareEnrolment(long atMillis, Octets pending, Octets sealedSecret) implements SignInCommand {}

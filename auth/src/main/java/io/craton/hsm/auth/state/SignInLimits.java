@@ -40,6 +40,9 @@ public final class SignInLimits {
     /** The use of a session is recorded at most this often. An event for every request would flood the log. */
     public static final long SEEN_GRAIN_MILLIS = 60_000;
 
+    /** Groups recorded in all sessions together. Beyond it, new sessions record only the groups that have a role. */
+    public static final int MAX_RECORDED_GROUPS = 8_192;
+
     public static final int MAX_SOURCE_BYTES = 64;
 
     private SignInLimits() {}

@@ -1,7 +1,6 @@
 package io.craton.hsm.auth.state;
 
 import io.craton.hsm.auth.Identity.ProviderSession;
-import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.state.SignInDecision.Fault;
@@ -109,7 +108,13 @@ public final class SignInMachine {
         events.add(new SignInEvent.SignInStarted(
                 it.pending(),
                 new PendingSignIn(
-                        it.operator(), it.roles(), it.source(), it.provider(), it.atMillis(), Optional.empty())));
+                        it.operator(),
+                        it.roles(),
+                        it.source(),
+                        it.provider(),
+                        it.atMillis(),
+                        Optional.empty(),
+                        it.groups())));
         return new SignInDecision.Accepted(events);
     }
 
@@ -156,12 +161,7 @@ public final class SignInMachine {
                     pending.operator(), pending.enrolment().get(), it.step());
         }
         SignInSession session = new SignInSession(
-                new Operator(pending.operator(), pending.roles(), SecondFactorUse.SHOWN),
-                pending.source(),
-                pending.provider(),
-                it.terms(),
-                it.atMillis(),
-                it.atMillis());
+                pending.completed(), pending.source(), pending.provider(), it.terms(), it.atMillis(), it.atMillis());
         return open(state, it.session(), session, Optional.of(it.pending()), List.of(factor));
     }
 

@@ -2,11 +2,13 @@ package io.craton.hsm.auth.state;
 
 import com.google.protobuf.ByteString;
 import io.craton.hsm.auth.Identity.ProviderSession;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
+import io.craton.hsm.auth.state.proto.MembershipProto;
 import io.craton.hsm.auth.state.proto.OperatorIdProto;
 import io.craton.hsm.auth.state.proto.PasswordVerifierProto;
 import io.craton.hsm.auth.state.proto.PendingSignInProto;
@@ -20,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes the records that events and snapshots share. */
@@ -97,6 +100,30 @@ final class SignInRecords {
                         : Optional.empty());
     }
 
+    private static Optional<MembershipProto> write(Membership groups) {
+        return groups.revision() == 0
+                ? Optional.empty()
+                : Optional.of(MembershipProto.newBuilder()
+                        .setRevision(groups.revision())
+                        .addAllDigests(groups.digests().stream()
+                                .sorted()
+                                .map(Octets::toByteString)
+                                .toList())
+                        .setComplete(groups.complete())
+                        .build());
+    }
+
+    private static Membership read(MembershipProto proto) {
+        Check.known(proto);
+        Check.within(0, Membership.MAX_GROUPS, proto.getDigestsCount(), "groups");
+        return new Membership(
+                Check.within(1, Long.MAX_VALUE, proto.getRevision(), "revision"),
+                proto.getDigestsList().stream()
+                        .map(digest -> Check.octets(digest, Membership.DIGEST_BYTES, Membership.DIGEST_BYTES, "group"))
+                        .collect(Collectors.toSet()),
+                proto.getComplete());
+    }
+
     static PendingSignInProto write(PendingSignIn pending) {
         PendingSignInProto.Builder proto = PendingSignInProto.newBuilder()
                 .setOperator(write(pending.operator()))
@@ -104,6 +131,7 @@ final class SignInRecords {
                 .setSource(pending.source())
                 .setStarted(pending.startedMillis());
         pending.provider().ifPresent(session -> proto.setProvider(write(session)));
+        write(pending.groups()).ifPresent(proto::setGroups);
         pending.enrolment().ifPresent(secret -> proto.setEnrolment(secret.toByteString()));
         return proto.build();
     }
@@ -116,7 +144,8 @@ final class SignInRecords {
                 source(proto.getSource()),
                 proto.hasProvider() ? Optional.of(read(proto.getProvider())) : Optional.empty(),
                 time(proto.getStarted()),
-                proto.hasEnrolment() ? Optional.of(sealed(proto.getEnrolment())) : Optional.empty());
+                proto.hasEnrolment() ? Optional.of(sealed(proto.getEnrolment())) : Optional.empty(),
+                proto.hasGroups() ? read(proto.getGroups()) : Membership.UNKNOWN);
     }
 
     static SignInSessionProto write(SignInSession session) {
@@ -129,6 +158,7 @@ final class SignInRecords {
                 .setAbsolute(session.terms().absoluteMillis())
                 .setOpened(session.openedMillis())
                 .setSeen(session.seenMillis());
+        write(session.operator().groups()).ifPresent(proto::setGroups);
         session.provider().ifPresent(provider -> proto.setProvider(write(provider)));
         return proto.build();
     }
@@ -140,7 +170,8 @@ final class SignInRecords {
                 new Operator(
                         read(proto.getOperator()),
                         roles(proto.getRolesList()),
-                        secondFactorUse(proto.getSecondFactor())),
+                        secondFactorUse(proto.getSecondFactor()),
+                        proto.hasGroups() ? read(proto.getGroups()) : Membership.UNKNOWN),
                 source(proto.getSource()),
                 proto.hasProvider() ? Optional.of(read(proto.getProvider())) : Optional.empty(),
                 new SessionTerms(proto.getIdle(), proto.getAbsolute()),

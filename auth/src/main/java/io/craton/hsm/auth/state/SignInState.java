@@ -4,6 +4,7 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.Octets;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -39,6 +40,17 @@ public record SignInState(
     /** The pending sign-in for a token hash, unless it has expired. */
     public Optional<PendingSignIn> pending(Octets token, long atMillis) {
         return Optional.ofNullable(pending.get(token)).filter(signIn -> !signIn.isOver(atMillis));
+    }
+
+    /** How many more groups can be recorded in sessions and pending sign-ins. */
+    public int roomForGroups() {
+        return SignInLimits.MAX_RECORDED_GROUPS
+                - Stream.concat(
+                                sessions.values().stream()
+                                        .map(session -> session.operator().groups()),
+                                pending.values().stream().map(PendingSignIn::groups))
+                        .mapToInt(groups -> groups.digests().size())
+                        .sum();
     }
 
     public Optional<SecondFactor> secondFactor(OperatorId operator) {

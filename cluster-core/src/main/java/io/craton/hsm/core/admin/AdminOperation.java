@@ -475,6 +475,74 @@ public enum AdminOperation {
             "/api/v1/operators/providers/{provider}/test",
             MANAGE_OPERATORS,
             "Test whether a sign-in provider works"),
+    PROVIDER_TEST_SETTINGS(
+            "provider.test-settings",
+            POST,
+            "/api/v1/operators/providers/test",
+            MANAGE_OPERATORS,
+            "Test the settings of a sign-in provider without saving them",
+            Trait.SECRET),
+    PROVIDER_SET(
+            "provider.set",
+            POST,
+            "/api/v1/operators/providers",
+            MANAGE_OPERATORS,
+            "Add an LDAP directory or OpenID provider, or change its settings",
+            Trait.APPROVAL,
+            Trait.SECRET),
+    PROVIDER_REMOVE(
+            "provider.remove",
+            POST,
+            "/api/v1/operators/providers/remove",
+            MANAGE_OPERATORS,
+            "Remove a sign-in provider with its role assignments, and end its sessions",
+            Trait.APPROVAL),
+    ROLE_LIST(
+            "role.list",
+            GET,
+            "/api/v1/operators/roles",
+            VIEW_STATUS,
+            "List the roles, their permissions and who has them"),
+    ROLE_GRANT(
+            "role.grant",
+            POST,
+            "/api/v1/operators/roles/grant",
+            MANAGE_OPERATORS,
+            "Grant roles to a group or an operator",
+            Trait.APPROVAL),
+    ROLE_REVOKE(
+            "role.revoke",
+            POST,
+            "/api/v1/operators/roles/revoke",
+            MANAGE_OPERATORS,
+            "Revoke roles from a group or an operator",
+            Trait.APPROVAL),
+    SIGN_IN_POLICY_SHOW(
+            "sign-in-policy.show",
+            GET,
+            "/api/v1/operators/sign-in-policy",
+            VIEW_STATUS,
+            "Show the session limits and who needs a one-time code"),
+    SIGN_IN_POLICY_SET(
+            "sign-in-policy.set",
+            POST,
+            "/api/v1/operators/sign-in-policy",
+            MANAGE_OPERATORS,
+            "Change the session limits and who needs a one-time code",
+            Trait.APPROVAL),
+    APPROVAL_RULE_LIST(
+            "approval-rule.list",
+            GET,
+            "/api/v1/operators/approval-rules",
+            VIEW_STATUS,
+            "List the changes that need approval"),
+    APPROVAL_RULE_SET(
+            "approval-rule.set",
+            POST,
+            "/api/v1/operators/approval-rules",
+            MANAGE_OPERATORS,
+            "Set how many approvals a change needs",
+            Trait.APPROVAL),
     APPROVAL_LIST(
             "approval.list",
             GET,
@@ -516,7 +584,7 @@ public enum AdminOperation {
     API_DESCRIBE("api.describe", GET, "/api/v1/openapi.json", null, "Get the OpenAPI document");
 
     private enum Trait {
-        /** The configuration can require approval for the operation. */
+        /** A rule can require approval for the operation. */
         APPROVAL,
         /** The request can contain a PIN, a password or a sign-in token. */
         SECRET

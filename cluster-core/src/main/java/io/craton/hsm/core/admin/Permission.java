@@ -3,13 +3,13 @@ package io.craton.hsm.core.admin;
 /** An action that an operator may be allowed to perform. Using keys is not one of them: that requires a token's PIN. */
 public enum Permission {
     VIEW_STATUS("see nodes, groups, slots, sessions and metrics"),
-    OPERATE_NODES("drain a node, move leadership, collect diagnostics"),
-    MAKE_BACKUP("make a backup and verify one"),
+    OPERATE_NODES("drain a node, move leadership, close sessions, run self-tests, collect diagnostics"),
+    MAKE_BACKUP("make a backup"),
     CHANGE_CLUSTER_KEY("replace the cluster key"),
     MANAGE_APPLICATIONS("create, change and revoke applications, grant them keys"),
     MANAGE_TOKENS("create, rename, initialise and delete tokens, set and unlock their PINs"),
     MANAGE_OBJECTS("see, import and destroy objects of a token, change their attributes"),
-    MANAGE_OPERATORS("end sign-ins, unlock names, reset a second factor and allow its enrolment"),
+    MANAGE_OPERATORS("manage operators: roles, sign-in providers, sessions, second factors and approval rules"),
     APPROVE_REQUESTS("approve or deny other operators' requests"),
     READ_AUDIT("read the audit log"),
     VERIFY_AUDIT("export the audit log and verify it"),

@@ -44,6 +44,8 @@ public enum Feature {
     APPLICATION_GRANTS(5),
     /** The replicated state of the alerts, with the time of the last backup. */
     SHARED_ALERTS(5),
+    /** Roles, sign-in providers, session limits and approval rules are replicated, and sessions record groups. */
+    OPERATOR_SETTINGS(5),
     /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
     CACHED_SEARCHES(5),
     /** Tokens record who created their objects, and how their keys are used. */

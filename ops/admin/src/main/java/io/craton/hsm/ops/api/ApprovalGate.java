@@ -36,17 +36,28 @@ final class ApprovalGate {
     private final NodeAccess node;
     private final TokenSessions sessions;
 
-    /** @param approvers the number of approvals that each operation requires */
+    /** @param approvers the rules of the configuration file, for a node that has no operator settings */
     ApprovalGate(Map<AdminOperation, Integer> approvers, NodeAccess node, TokenSessions sessions) {
         this.approvers = approvers;
         this.node = node;
         this.sessions = sessions;
     }
 
-    /** Returns the route with the approval check added, if its operation requires approval. */
+    /** Returns the route with the approval check added, if its operation supports approval. */
     <Q extends Record, R> Route<Q, R> before(Route<Q, R> route) {
-        int needed = approvers.getOrDefault(route.operation(), 0);
-        return needed == 0 ? route : route.handledBy(call -> handle(route, needed, call));
+        if (!route.operation().supportsApproval()) {
+            return route;
+        }
+        return route.handledBy(call -> {
+            int needed = needed(route, call);
+            return needed == 0 ? route.handler().handle(call) : handle(route, needed, call);
+        });
+    }
+
+    private int needed(Route<?, ?> route, ApiCall<?> call) {
+        return node.operatorSettings()
+                .map(service -> SeparationOfDuties.needed(service.current().settings(), route.operation(), call))
+                .orElseGet(() -> approvers.getOrDefault(route.operation(), 0));
     }
 
     private <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, int needed, ApiCall<Q> call) {
@@ -137,6 +148,10 @@ final class ApprovalGate {
                 return RouteResult.refused(
                         ProblemKind.NOT_ALLOWED,
                         "The requester is signed out or locked, their certificate is no longer valid, or they no longer have the permission.");
+            }
+            if (needed(route, original) > stored.request().needed()) {
+                return RouteResult.refused(
+                        ProblemKind.CONFLICT, "The change now needs more approvals. Request it again.");
             }
             return audit.handle(
                     route.handledBy(

@@ -5,6 +5,7 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalDecision;
 import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest;
+import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
@@ -50,7 +51,21 @@ final class ApprovalResource {
                 operation,
                 Nothing.class,
                 ApprovalEntry.class,
-                call -> withVisibleRequest(call, (approvals, stored) -> cast(approvals, stored, call, vote)));
+                call -> withVisibleRequest(
+                        call,
+                        (approvals, stored) ->
+                                operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())
+                                        ? RouteResult.refused(
+                                                ProblemKind.NOT_ALLOWED,
+                                                "You cannot approve a change to your own access: it concerns you, your sign-in provider, or a group that you may be in.")
+                                        : cast(approvals, stored, call, vote)));
+    }
+
+    private boolean concerns(StoredRequest stored, Operator approver) {
+        OperatorSettings settings = node.operatorSettings()
+                .map(service -> service.current().settings())
+                .orElse(OperatorSettings.BLANK);
+        return SeparationOfDuties.concerns(settings, stored.request(), approver);
     }
 
     private RouteResult<Approvals> list(ApiCall<Nothing> call) {

@@ -1,17 +1,17 @@
 package io.craton.hsm.ops.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.settings.Assignee;
+import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows this node's configuration. It contains file names but never file contents. */
+/** Shows this node's configuration. It contains file names but never file contents. Roles and approval rules are those in force. */
 final class ConfigurationResource {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record View(
@@ -42,19 +42,19 @@ final class ConfigurationResource {
 
     private final NodeConfiguration configuration;
 
-    ConfigurationResource(NodeConfiguration configuration) {
+    private final NodeAccess node;
+
+    ConfigurationResource(NodeConfiguration configuration, NodeAccess node) {
+        this.node = node;
         this.configuration = configuration;
     }
 
     List<Route<?, ?>> routes() {
-        return List.of(new Route<>(
-                AdminOperation.CONFIGURATION_SHOW,
-                Nothing.class,
-                View.class,
-                _ -> RouteResult.of(view(configuration))));
+        return List.of(new SettingsRoutes(node)
+                .read(AdminOperation.CONFIGURATION_SHOW, View.class, settings -> view(configuration, settings)));
     }
 
-    static View view(NodeConfiguration it) {
+    private static View view(NodeConfiguration it, OperatorSettings settings) {
         return new View(
                 it.node().name(),
                 it.cluster().name(),
@@ -71,23 +71,22 @@ final class ConfigurationResource {
                 it.crypto().threads(),
                 it.limits().start().toSeconds(),
                 it.limits().stop().toSeconds(),
-                it.approvals().entrySet().stream()
-                        .map(entry -> new ApprovalRule(entry.getKey().id(), entry.getValue()))
-                        .sorted(Comparator.comparing(ApprovalRule::change))
+                settings.approvals().entrySet().stream()
+                        .map(entry -> new ApprovalRule(entry.getKey(), entry.getValue()))
                         .toList(),
-                it.admin().map(ConfigurationResource::view).orElse(null));
+                it.admin().map(admin -> view(admin, settings)).orElse(null));
     }
 
-    private static Admin view(NodeConfiguration.Admin it) {
+    private static Admin view(NodeConfiguration.Admin it, OperatorSettings settings) {
         return new Admin(
                 it.host(),
                 it.port(),
                 it.certificate().toString(),
                 it.openMetrics(),
-                it.operators().roles().entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey())
+                settings.rolesAt(OperatorId.CERTIFICATE).entrySet().stream()
+                        .filter(entry -> entry.getKey().kind() == Assignee.Kind.GROUP)
                         .map(entry -> new RoleEntry(
-                                entry.getKey(),
+                                entry.getKey().name(),
                                 entry.getValue().stream()
                                         .map(Role::label)
                                         .sorted()

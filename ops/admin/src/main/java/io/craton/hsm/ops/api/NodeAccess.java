@@ -12,6 +12,7 @@ import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.util.List;
@@ -25,6 +26,11 @@ public interface NodeAccess {
 
     /** The operator sign-in service. */
     Optional<OperatorSignInService> operators();
+
+    /** Roles, sign-in providers and approval rules. A running node always has them, even while it rejoins. */
+    default Optional<OperatorSettingsService> operatorSettings() {
+        return Optional.empty();
+    }
 
     /** The approval service; also empty until the cluster's feature level supports approvals. */
     Optional<ApprovalService> approvals();

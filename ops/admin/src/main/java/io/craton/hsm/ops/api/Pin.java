@@ -45,6 +45,6 @@ public final class Pin implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "Pin";
+        return "(secret)";
     }
 }

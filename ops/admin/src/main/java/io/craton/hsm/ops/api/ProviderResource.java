@@ -1,34 +1,44 @@
 package io.craton.hsm.ops.api;
 
 import io.craton.hsm.auth.ProviderCheck.Result;
-import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.ldap.LdapSettings;
+import io.craton.hsm.auth.settings.Assignee;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.ops.api.OperatorResource.ActionResult;
 import io.craton.hsm.ops.api.Route.Nothing;
+import io.craton.hsm.ops.api.SettingsRoutes.Edit;
+import io.craton.hsm.ops.api.SettingsRoutes.RefusedException;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
-import io.craton.hsm.ops.config.NodeConfiguration.Directory;
-import io.craton.hsm.ops.config.NodeConfiguration.OpenId;
 import io.craton.hsm.ops.config.NodeConfiguration.Operators;
 import io.craton.hsm.ops.operators.CertificateProvider;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
+import io.craton.hsm.ops.operators.ProviderClient;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/** Lists and tests this node's sign-in providers. */
+/** Lists, tests and changes the sign-in providers. No response contains a secret. */
 final class ProviderResource {
     record Providers(List<Provider> providers) {}
 
-    /** @param groups the roles that each group grants */
-    record Provider(String name, String kind, List<Fact> facts, List<Group> groups) {}
+    /**
+     * @param type {@code certificate}, {@code ldap}, {@code oidc} or {@code break-glass}
+     * @param facts the main settings, for people
+     * @param settings all settings, by the field names of the request that changes them
+     * @param groups the roles that each group grants
+     */
+    record Provider(String name, String type, String kind, List<Fact> facts, List<Fact> settings, List<Group> groups) {}
 
     record Fact(String name, String value) {}
 
@@ -37,45 +47,57 @@ final class ProviderResource {
     /** @param words the result, in one or two sentences */
     record Check(boolean ok, String words) {}
 
+    record Removal(String provider) implements Route.OnRecord {}
+
     private final NodeConfiguration configuration;
     private final NodeAccess node;
+    private final SettingsRoutes settings;
 
     ProviderResource(NodeConfiguration configuration, NodeAccess node) {
         this.configuration = configuration;
         this.node = node;
+        this.settings = new SettingsRoutes(node);
     }
 
     List<Route<?, ?>> routes() {
+        Route<ProviderSettings, ActionResult> set =
+                settings.change(AdminOperation.PROVIDER_SET, ProviderSettings.class, this::set);
         return List.of(
+                settings.read(AdminOperation.PROVIDER_LIST, Providers.class, this::list),
+                new Route<>(AdminOperation.PROVIDER_TEST, Nothing.class, Check.class, this::test),
                 new Route<>(
-                        AdminOperation.PROVIDER_LIST,
-                        Nothing.class,
-                        Providers.class,
-                        _ -> RouteResult.of(new Providers(providers()))),
-                new Route<>(AdminOperation.PROVIDER_TEST, Nothing.class, Check.class, this::test));
+                        AdminOperation.PROVIDER_TEST_SETTINGS, ProviderSettings.class, Check.class, this::testSettings),
+                set.handledBy(
+                        call -> refuseLockOut(call).then(_ -> set.handler().handle(call))),
+                settings.change(
+                        AdminOperation.PROVIDER_REMOVE,
+                        Removal.class,
+                        (now, call) -> remove(now, call.request().provider())));
     }
 
-    private List<Provider> providers() {
+    private Providers list(OperatorSettings now) {
         List<Provider> providers = new ArrayList<>();
-        operators().ifPresent(it -> providers.add(certificates(it)));
-        configuration.signIn().directories().forEach(it -> providers.add(directory(it)));
-        configuration.signIn().openId().forEach(it -> providers.add(openId(it)));
+        operators().ifPresent(it -> providers.add(certificates(it, now)));
+        now.providers().values().forEach(it -> providers.add(provider(it, now)));
         providers.add(new Provider(
                 BreakGlass.ID.provider(),
+                "break-glass",
                 "break-glass account",
                 List.of(
                         new Fact("Name", BreakGlass.ID.name()),
                         new Fact("Second factor", "none; every use is logged as a warning")),
-                groups(Map.of(BreakGlass.ID.name(), BreakGlass.ROLES))));
-        return providers;
+                List.of(),
+                List.of(new Group(BreakGlass.ID.name(), SettingsRoutes.labels(BreakGlass.ROLES)))));
+        return new Providers(providers);
     }
 
     private Optional<Operators> operators() {
         return configuration.admin().map(Admin::operators);
     }
 
-    private static Provider certificates(Operators it) {
+    private static Provider certificates(Operators it, OperatorSettings now) {
         return new Provider(
+                CertificateProvider.NAME,
                 CertificateProvider.NAME,
                 "client certificates",
                 List.of(
@@ -83,47 +105,116 @@ final class ProviderResource {
                         new Fact(
                                 "Revocation lists",
                                 it.revocationLists().isEmpty() ? "none" : fileNames(it.revocationLists()))),
-                groups(it.roles()));
+                List.of(),
+                groups(now, CertificateProvider.NAME));
     }
 
-    private static Provider directory(Directory it) {
+    private static Provider provider(ProviderDefinition it, OperatorSettings now) {
+        String kind = switch (it.kind()) {
+            case LDAP -> "LDAP directory, " + ("ldaps".equals(it.settings().get("security")) ? "LDAPS" : "StartTLS");
+            case OIDC -> "OpenID Connect";
+        };
         return new Provider(
-                it.name(),
-                it.security() == LdapSettings.Security.LDAPS ? "LDAP directory, LDAPS" : "LDAP directory, StartTLS",
-                List.of(
-                        new Fact(
-                                "Servers",
-                                it.servers().stream()
-                                        .map(server -> server.host() + ":" + server.port())
-                                        .collect(Collectors.joining(", "))),
-                        new Fact("User search base", it.people().base()),
-                        new Fact("Group search base", it.groups().base()),
-                        new Fact("Service account", it.accountDn())),
-                groups(it.roles()));
+                it.name(), it.kind().label(), kind, facts(it), ProviderSettings.fields(it), groups(now, it.name()));
     }
 
-    private static Provider openId(OpenId it) {
-        return new Provider(
-                it.name(),
-                "OpenID Connect",
+    private static List<Fact> facts(ProviderDefinition it) {
+        BiFunction<String, String, Fact> fact =
+                (name, path) -> new Fact(name, it.settings().getOrDefault(path, ""));
+        Fact authorities = new Fact("Authorities", authorities(it));
+        return switch (it.kind()) {
+            case LDAP ->
                 List.of(
-                        new Fact("Issuer", it.issuer().toString()),
-                        new Fact("Client", it.clientId()),
-                        new Fact("Redirect URI", it.redirect().toString())),
-                groups(it.roles()));
+                        fact.apply("Servers", "servers"),
+                        fact.apply("User search base", "people.base"),
+                        fact.apply("Group search base", "groups.base"),
+                        fact.apply("Service account", "account.dn"),
+                        authorities);
+            case OIDC ->
+                List.of(
+                        fact.apply("Issuer", "issuer"),
+                        fact.apply("Client", "client.id"),
+                        fact.apply("Redirect URI", "client.redirect"),
+                        authorities);
+        };
+    }
+
+    private static String authorities(ProviderDefinition it) {
+        List<X509Certificate> all = CertificatesPem.read(it.authorities());
+        return all.isEmpty()
+                ? "those of the system"
+                : all.getFirst().getSubjectX500Principal().getName()
+                        + (all.size() > 1 ? " and " + (all.size() - 1) + " more" : "");
     }
 
     private static String fileNames(Collection<Path> files) {
         return files.stream().map(file -> String.valueOf(file.getFileName())).collect(Collectors.joining(", "));
     }
 
-    private static List<Group> groups(Map<String, Set<Role>> roles) {
-        return roles.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> new Group(
-                        entry.getKey(),
-                        entry.getValue().stream().sorted().map(Role::label).toList()))
+    private static List<Group> groups(OperatorSettings now, String provider) {
+        return now.rolesAt(provider).entrySet().stream()
+                .filter(entry -> entry.getKey().kind() == Assignee.Kind.GROUP)
+                .map(entry -> new Group(entry.getKey().name(), SettingsRoutes.labels(entry.getValue())))
                 .toList();
+    }
+
+    private Edit set(OperatorSettings now, ApiCall<ProviderSettings> call) {
+        OperatorSettingsService service = node.operatorSettings().orElseThrow();
+        ProviderDefinition next = call.request().appliedTo(now, service.secrets());
+        // Opening checks the remaining settings, and does not connect.
+        service.open(next).close();
+        Optional<ProviderDefinition> stored = now.provider(next.name());
+        boolean onlySecret = stored.filter(next::hasSameSettings).isPresent();
+        Fact address = facts(next).getFirst();
+        String words = onlySecret
+                ? "Replace the secret of the sign-in provider " + next.name()
+                : (stored.isEmpty() ? "Add" : "Change") + " the sign-in provider " + next.name() + " at "
+                        + ChangeSummary.quote(address.value())
+                        + (stored.isEmpty() ? "" : ": ends its sessions and keeps its role assignments");
+        String done = stored.isEmpty()
+                ? " added. Its operators can sign in once you grant them roles."
+                : onlySecret ? " changed." : " changed. Its operators must sign in again.";
+        return new Edit(
+                now.with(next),
+                ChangeSummary.of(words).basedOn(stored.map(ProviderDefinition::revision)),
+                "Provider " + next.name() + done);
+    }
+
+    /** Operators must not replace the settings of the provider that they depend on with ones that do not work. */
+    private RouteResult<Check> refuseLockOut(ApiCall<ProviderSettings> call) {
+        if (!call.caller().id().provider().equals(call.request().provider())) {
+            return RouteResult.of(new Check(true, ""));
+        }
+        return testSettings(call)
+                .then(check -> check.ok()
+                        ? RouteResult.of(check)
+                        : RouteResult.refused(
+                                ProblemKind.CONFLICT,
+                                "You signed in with this provider, and it does not work with these settings. "
+                                        + check.words()));
+    }
+
+    private static Edit remove(OperatorSettings now, String name) {
+        ProviderDefinition stored = now.provider(name)
+                .orElseThrow(() -> new RefusedException(
+                        ProblemKind.NOT_FOUND, "There is no such LDAP directory or OpenID provider."));
+        String assignments = ChangeSummary.count(now.rolesAt(name).size(), "role assignment");
+        return new Edit(
+                now.withoutProvider(name),
+                ChangeSummary.of("Remove the sign-in provider " + name + ": deletes " + assignments
+                                + " and ends its sessions")
+                        .basedOn(stored.revision()),
+                "Provider " + name + " removed with " + assignments + ". Its operators are signed out.");
+    }
+
+    private RouteResult<Check> testSettings(ApiCall<ProviderSettings> call) {
+        return settings.with(service -> {
+                    try (ProviderClient client = service.open(
+                            call.request().appliedTo(service.current().settings(), service.secrets()))) {
+                        return client.check();
+                    }
+                })
+                .then(ProviderResource::answer);
     }
 
     private RouteResult<Check> test(ApiCall<Nothing> call) {

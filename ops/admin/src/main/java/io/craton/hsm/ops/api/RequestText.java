@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.approval.ChangeText;
+import io.craton.hsm.core.Sha256;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.net.URLEncoder;
@@ -12,6 +13,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,10 +93,18 @@ record RequestText(String shown, List<Pin> secrets) {
         for (RecordComponent component : request.getClass().getRecordComponents()) {
             Object value = value(component, request);
             if (value != null) {
-                fields.put(component.getName(), value);
+                fields.put(
+                        component.getName(),
+                        component.isAnnotationPresent(Route.Digested.class) ? digest(value) : value);
             }
         }
         return fields;
+    }
+
+    static String digest(Object text) {
+        return "sha256:"
+                + HexFormat.of()
+                        .formatHex(Sha256.newDigest().digest(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     private static @Nullable Object value(RecordComponent component, Record request) {

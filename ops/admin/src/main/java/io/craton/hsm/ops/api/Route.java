@@ -2,6 +2,10 @@ package io.craton.hsm.ops.api;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +59,11 @@ public record Route<Q extends Record, R>(
      * identifiers.
      */
     public interface OnRecord {}
+
+    /** Marks a long text field, such as PEM certificates. Approvers and the audit log see only its SHA-256 digest. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Digested {}
 
     /** An empty response. */
     public record Done() {

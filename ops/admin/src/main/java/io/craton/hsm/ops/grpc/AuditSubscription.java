@@ -22,7 +22,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams new audit records to one caller. The permission is rechecked every few seconds, without resetting the idle
+ * Streams new audit records to one caller. The permission is rechecked every few seconds and when the operator settings change, without resetting the idle
  * timeout of the sign-in.
  */
 final class AuditSubscription {
@@ -36,6 +36,7 @@ final class AuditSubscription {
     private final UnauthenticatedCaller caller;
     private final Follower follower;
     private long authorizedNanos = System.nanoTime();
+    private long authorizedRevision;
 
     /** @param caller a caller that has just been authorized */
     AuditSubscription(SessionGate gate, UnauthenticatedCaller caller, Follower follower) {
@@ -81,7 +82,8 @@ final class AuditSubscription {
     }
 
     private void requirePermission() throws RefusedException {
-        if (System.nanoTime() - authorizedNanos < RECHECK_INTERVAL.toNanos()) {
+        long revision = gate.revision();
+        if (revision == authorizedRevision && System.nanoTime() - authorizedNanos < RECHECK_INTERVAL.toNanos()) {
             return;
         }
         if (!(gate.look(caller.chain(), caller.authorization()) instanceof Decision.Known(Operator operator)
@@ -90,6 +92,7 @@ final class AuditSubscription {
                     Status.Code.UNAUTHENTICATED, "Your sign-in has ended, or you no longer have the permission.");
         }
         authorizedNanos = System.nanoTime();
+        authorizedRevision = revision;
     }
 
     private static Entry entry(AuditRecord record) {

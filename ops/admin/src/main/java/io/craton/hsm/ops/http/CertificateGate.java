@@ -4,10 +4,8 @@ import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.Refusal.Reason;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.ops.operators.CertificateProvider;
@@ -16,7 +14,6 @@ import io.craton.hsm.ops.operators.SignInCount;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -25,13 +22,18 @@ import java.util.function.Supplier;
  * open connections. Thread-safe.
  */
 public final class CertificateGate implements CallerGate {
-    private final CertificateProvider provider;
+    private final Supplier<CertificateProvider> providers;
     private final Supplier<Optional<OperatorSignInService>> signIns;
     private final SignInCount.Tally tally = new SignInCount.Tally();
 
     /** @param signIns knows who has enrolled a second factor; used only if certificates can require one */
     public CertificateGate(CertificateProvider provider, Supplier<Optional<OperatorSignInService>> signIns) {
-        this.provider = provider;
+        this(() -> provider, signIns);
+    }
+
+    /** @param providers supplies the provider with the roles that are in force */
+    public CertificateGate(Supplier<CertificateProvider> providers, Supplier<Optional<OperatorSignInService>> signIns) {
+        this.providers = providers;
         this.signIns = signIns;
     }
 
@@ -62,20 +64,21 @@ public final class CertificateGate implements CallerGate {
         if (chain.isEmpty()) {
             return Decision.Anonymous.ANONYMOUS;
         }
+        CertificateProvider provider = providers.get();
         return switch (provider.authenticator().identify(new Credentials.ClientCertificate(chain))) {
             case Identification.Refused(Refusal refusal) -> new Decision.Refused(refusal);
-            case Identification.Identified(Identity identity) -> mapped(identity);
+            case Identification.Identified(Identity identity) -> withRoles(provider.operator(identity));
         };
     }
 
-    private Decision mapped(Identity identity) {
-        Set<Role> roles = provider.mapping().rolesOf(identity.groups());
-        return roles.isEmpty()
-                ? new Decision.Refused(new Refusal(Reason.NO_ROLE, identity.id().toString()))
-                : new Decision.Known(new Operator(identity.id(), roles, SecondFactorUse.NOT_REQUIRED));
+    private static Decision withRoles(Operator operator) {
+        return operator.roles().isEmpty()
+                ? new Decision.Refused(new Refusal(Reason.NO_ROLE, operator.id().toString()))
+                : new Decision.Known(operator);
     }
 
     private Decision withoutCode(Operator operator) {
+        CertificateProvider provider = providers.get();
         if (provider.policy().equals(SecondFactorPolicy.NONE)) {
             return new Decision.Known(operator);
         }

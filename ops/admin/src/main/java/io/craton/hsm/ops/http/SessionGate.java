@@ -68,6 +68,11 @@ public final class SessionGate implements CallerGate {
         return decide(chain, token, OperatorSignInService::look);
     }
 
+    /** The revision of the operator settings. When it changes, earlier decisions may no longer hold. */
+    public long revision() {
+        return signIns.get().map(OperatorSignInService::revision).orElse(0L);
+    }
+
     /** Identifies the caller by the client certificate alone. */
     public Decision judge(List<X509Certificate> chain) {
         return certificates.judge(chain);

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The password sign-in of one JMX connection. It is a private credential of the connection's subject and never leaves
- * this process. It is revalidated after two seconds, so that a sign-out on any node takes effect. Thread-safe.
+ * this process. It is revalidated after two seconds, so that a sign-out on any node takes effect, and when the
+ * operator settings change. Thread-safe.
  */
 final class JmxSignIn implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JmxSignIn.class);
@@ -23,6 +24,7 @@ final class JmxSignIn implements AutoCloseable {
     private final SessionToken token;
     private @Nullable Operator operator;
     private long validatedNanos;
+    private long validatedRevision;
     private boolean closed;
 
     /** Takes ownership of {@code token}. */
@@ -38,7 +40,9 @@ final class JmxSignIn implements AutoCloseable {
         if (closed) {
             return Optional.empty();
         }
-        if (System.nanoTime() - validatedNanos > REVALIDATE_NANOS) {
+        long revision = signIns.get().map(OperatorSignInService::revision).orElse(validatedRevision);
+        if (System.nanoTime() - validatedNanos > REVALIDATE_NANOS || revision != validatedRevision) {
+            validatedRevision = revision;
             operator = validate().orElse(null);
             validatedNanos = System.nanoTime();
         }

@@ -2,14 +2,17 @@ package io.craton.hsm.ops.operators;
 
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
+import io.craton.hsm.auth.Identity;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.certificate.CertificateAuthenticator;
 import io.craton.hsm.auth.certificate.CertificateSettings;
+import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
-import io.craton.hsm.ops.config.NodeConfiguration.SignIn;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
@@ -20,17 +23,24 @@ import java.util.Set;
  * The configured provider for operators who use a client certificate.
  *
  * @param policy which operators also need a one-time code
+ * @param revision of the operator settings
  */
 public record CertificateProvider(
-        Authenticator<ClientCertificate> authenticator, RoleMapping mapping, SecondFactorPolicy policy) {
+        Authenticator<ClientCertificate> authenticator, RoleMapping mapping, SecondFactorPolicy policy, long revision) {
     /** The provider name in the IDs of these operators. */
-    public static final String NAME = "certificate";
+    public static final String NAME = OperatorId.CERTIFICATE;
+
+    /** A provider whose roles and policy are fixed. */
+    public CertificateProvider(
+            Authenticator<ClientCertificate> authenticator, RoleMapping mapping, SecondFactorPolicy policy) {
+        this(authenticator, mapping, policy, 0);
+    }
 
     /**
      * @throws IllegalArgumentException with a one-line message if the settings are inconsistent
      * @throws io.craton.hsm.core.tls.TlsFilesException with a one-line message if a file is unusable
      */
-    public static CertificateProvider of(Admin admin, SignIn signIn) {
+    public static CertificateProvider of(Admin admin, AccessRules rules) {
         CertificateSettings settings = new CertificateSettings(
                 NAME,
                 Set.copyOf(PemFiles.certificates(admin.operators().authorities())),
@@ -38,8 +48,24 @@ public record CertificateProvider(
                 !admin.operators().revocationLists().isEmpty());
         return new CertificateProvider(
                 new CertificateAuthenticator(settings, Clock.systemUTC()),
-                RoleMapping.of(admin.operators().roles()),
-                signIn.certificatesNeedCode() ? signIn.secondFactor() : SecondFactorPolicy.NONE);
+                rules.mapping(NAME),
+                rules.settings().policy().secondFactorOf(NAME),
+                rules.revision());
+    }
+
+    /** This provider with the roles and the policy of other settings. */
+    public CertificateProvider under(AccessRules rules) {
+        return new CertificateProvider(
+                authenticator, rules.mapping(NAME), rules.settings().policy().secondFactorOf(NAME), rules.revision());
+    }
+
+    /** The operator of an accepted certificate; they may have no roles. */
+    public Operator operator(Identity identity) {
+        return new Operator(
+                identity.id(),
+                mapping.rolesOf(identity),
+                Operator.SecondFactorUse.NOT_REQUIRED,
+                Membership.of(revision, identity.groups(), mapping, Membership.MAX_GROUPS));
     }
 
     /** The holder of a valid certificate, with their current roles; empty if the certificate is rejected. */
@@ -47,8 +73,7 @@ public record CertificateProvider(
         return !chain.isEmpty()
                         && authenticator.identify(new ClientCertificate(chain))
                                 instanceof Authenticator.Identification.Identified(var identity)
-                ? Optional.of(new Operator(
-                        identity.id(), mapping.rolesOf(identity.groups()), Operator.SecondFactorUse.NOT_REQUIRED))
+                ? Optional.of(operator(identity))
                 : Optional.empty();
     }
 

@@ -5,7 +5,6 @@ import io.craton.hsm.auth.Credentials.DeviceCode;
 import io.craton.hsm.auth.ProviderCheck;
 import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.Refusal.Reason;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.oidc.OidcAuthenticator;
@@ -19,26 +18,23 @@ import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** An OpenID provider: its sign-in flows, its logout and its role mapping. Thread-safe. */
+/** An OpenID provider: its sign-in flows and its logout. Thread-safe. */
 final class OpenIdProvider implements ProviderCheck, AutoCloseable {
     private final String name;
     private final OidcProvider provider;
     private final OidcAuthenticator browsers;
     private final OidcDeviceAuthenticator devices;
     private final OidcLogout logout;
-    private final RoleMapping mapping;
 
     /** The pending device sign-ins that started on this node. */
     private final DeviceSignIns pending = new DeviceSignIns();
 
     /** Does not contact the provider. */
-    OpenIdProvider(OidcSettings settings, Map<String, Set<Role>> roles, Clock clock) {
+    OpenIdProvider(OidcSettings settings, Clock clock) {
         this.name = settings.provider();
-        this.mapping = RoleMapping.of(roles);
+
         this.provider = new OidcProvider(settings, clock);
         this.browsers = new OidcAuthenticator(provider, ModuleRandom.secure());
         this.devices = new OidcDeviceAuthenticator(provider);
@@ -54,7 +50,7 @@ final class OpenIdProvider implements ProviderCheck, AutoCloseable {
         return browsers.begin();
     }
 
-    SignIn signIn(SignInService signIns, AuthorizationResponse credentials, SourceAddress source) {
+    SignIn signIn(SignInService signIns, RoleMapping mapping, AuthorizationResponse credentials, SourceAddress source) {
         return signIns.signIn(browsers, mapping, credentials, source);
     }
 
@@ -80,7 +76,7 @@ final class OpenIdProvider implements ProviderCheck, AutoCloseable {
     }
 
     /** Refused with {@link Reason#PENDING} or {@link Reason#ASKED_TOO_OFTEN} until the operator confirms. */
-    SignIn signIn(SignInService signIns, DeviceCode credentials, SourceAddress source) {
+    SignIn signIn(SignInService signIns, RoleMapping mapping, DeviceCode credentials, SourceAddress source) {
         SignIn result = signIns.signIn(devices, mapping, credentials, source);
         if (!isWaiting(result)) {
             pending.end(source);

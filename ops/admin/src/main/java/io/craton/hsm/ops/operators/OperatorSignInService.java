@@ -13,18 +13,17 @@ import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
-import io.craton.hsm.auth.ldap.LdapAuthenticator;
 import io.craton.hsm.auth.oidc.OidcAuthenticator;
 import io.craton.hsm.auth.oidc.OidcDeviceAuthenticator;
 import io.craton.hsm.auth.signin.BreakGlassAuthenticator;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.signin.SignInService;
-import io.craton.hsm.auth.signin.SignInService.Terms;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.totp.TotpEnrolment;
+import io.craton.hsm.auth.totp.TotpSecrets;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
@@ -33,24 +32,25 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.config.NodeConfiguration;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs operators in on this node, using the configured providers. Logs every sign-in and refusal; a break-glass
+ * Signs operators in on this node, using the providers in force. Logs every sign-in and refusal; a break-glass
  * sign-in is logged as a warning. Thread-safe.
  */
 public final class OperatorSignInService implements AutoCloseable {
@@ -64,67 +64,82 @@ public final class OperatorSignInService implements AutoCloseable {
     /** A password provider and its role mapping. */
     public record PasswordProvider(Authenticator<NameAndPassword> authenticator, RoleMapping mapping) {}
 
-    /**
-     * The configured identity providers.
-     *
-     * @param certificate empty if this node accepts no client certificates
-     */
-    record Providers(
-            List<PasswordProvider> passwords, List<OpenIdProvider> openId, Optional<CertificateProvider> certificate) {
-        Providers {
-            passwords = List.copyOf(passwords);
-            openId = List.copyOf(openId);
-        }
-    }
-
-    private final SignInService signIns;
-    private final OperatorRegister register;
+    private final OperatorState state;
+    private final SignInProviders.Source inForce;
+    private final TotpSecrets totpSecrets;
+    private final Clock clock;
     private final OperatorTrail trail;
-    private final String breakGlass;
-    private final Map<String, PasswordProvider> passwords = new LinkedHashMap<>();
-    private final Map<String, OpenIdProvider> openId = new LinkedHashMap<>();
-    private final Optional<CertificateProvider> certificate;
+    private final BreakGlassAuthenticator breakGlass;
     private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-sign-in-sweep").factory());
-    private final Map<String, SignInCount.Tally> counters = new TreeMap<>();
+    private final Map<String, SignInCount.Tally> counters = new ConcurrentSkipListMap<>();
 
-    /** Takes ownership of the providers and closes them in {@link #close}. */
+    /**
+     * Does not connect to any provider. {@code settings} follows {@code store} until this service is closed.
+     *
+     * @throws IllegalArgumentException with a one-line message if a provider in the configuration file is unusable
+     */
+    public static OperatorSignInService open(
+            NodeConfiguration configuration,
+            OperatorSettingsService settings,
+            SettingsStore store,
+            OperatorState state,
+            ClusterKey clusterKey,
+            OperatorTrail trail) {
+        return new OperatorSignInService(
+                state, clusterKey, new ProviderPool(configuration, settings, store), Clock.systemUTC(), trail);
+    }
+
+    /** Takes ownership of {@code inForce}. */
     OperatorSignInService(
             OperatorState state,
-            Terms terms,
             ClusterKey clusterKey,
-            Providers providers,
+            SignInProviders.Source inForce,
             Clock clock,
             OperatorTrail trail) {
-        this.signIns = new SignInService(state, terms, new SealedTotpSecrets(clusterKey), clock, ModuleRandom.secure());
-        this.register = new OperatorRegister(state, clock);
-        providers
-                .passwords()
-                .forEach(provider -> passwords.put(provider.authenticator().provider(), provider));
-        providers.openId().forEach(provider -> openId.put(provider.name(), provider));
-        this.certificate = providers.certificate();
+        this.state = state;
+        this.inForce = inForce;
+        this.totpSecrets = new SealedTotpSecrets(clusterKey);
+        this.clock = clock;
         this.trail = trail;
-        PasswordProvider local =
-                new PasswordProvider(new BreakGlassAuthenticator(state), BreakGlassAuthenticator.MAPPING);
-        this.breakGlass = local.authenticator().provider();
-        passwords.put(breakGlass, local);
+        this.breakGlass = new BreakGlassAuthenticator(state);
         long every = SWEEP_EVERY.toMillis();
         var _ = sweeper.scheduleWithFixedDelay(this::sweep, every, every, TimeUnit.MILLISECONDS);
-        passwords.keySet().forEach(provider -> counters.put(provider, new SignInCount.Tally()));
-        openId.keySet().forEach(provider -> counters.put(provider, new SignInCount.Tally()));
-        counters.put(CODE, new SignInCount.Tally());
+    }
+
+    private SignInService signIns(SignInProviders providers) {
+        return new SignInService(state, providers.terms(), totpSecrets, clock, ModuleRandom.secure());
+    }
+
+    private SignInService signIns() {
+        return signIns(inForce.current());
+    }
+
+    /** The revision of the operator settings. When it changes, callers that cache an operator must ask again. */
+    public long revision() {
+        return inForce.current().terms().rules().revision();
     }
 
     /** Sign-in counters for each provider and for one-time codes, since this node joined the cluster. */
     public List<SignInCount> counts() {
-        return counters.entrySet().stream()
+        return counters().entrySet().stream()
                 .map(each -> each.getValue().count(each.getKey()))
                 .toList();
     }
 
+    /** Only providers in force have a counter, so that callers cannot create counters by naming others. */
+    private Map<String, SignInCount.Tally> counters() {
+        List<String> names = Stream.of(providers(), openIdProviders(), List.of(CODE))
+                .flatMap(List::stream)
+                .toList();
+        counters.keySet().retainAll(names);
+        names.forEach(name -> counters.putIfAbsent(name, new SignInCount.Tally()));
+        return counters;
+    }
+
     /** A correct first factor counts as accepted, even if a code is still required. */
     private SignIn counted(String provider, SignIn result) {
-        SignInCount.Tally tally = counters.get(provider);
+        SignInCount.Tally tally = counters().get(provider);
         if (tally != null && result instanceof SignIn.Refused) {
             tally.fail();
         } else if (tally != null) {
@@ -135,7 +150,7 @@ public final class OperatorSignInService implements AutoCloseable {
 
     private void sweep() {
         try {
-            signIns.sweep();
+            signIns().sweep();
         } catch (OperatorStateUnavailableException e) {
             LOG.info("cannot remove expired operator sign-ins, will retry: {}", e.getMessage());
         } catch (RuntimeException e) {
@@ -145,43 +160,57 @@ public final class OperatorSignInService implements AutoCloseable {
 
     /** The names of the password providers. The break-glass provider is last. */
     public List<String> providers() {
-        return List.copyOf(passwords.keySet());
+        return Stream.concat(
+                        inForce.current().passwords().stream()
+                                .map(it -> it.authenticator().provider()),
+                        Stream.of(breakGlass.provider()))
+                .toList();
     }
 
     /** The names of the OpenID providers. */
     public List<String> openIdProviders() {
-        return List.copyOf(openId.keySet());
+        return inForce.current().openId().stream().map(OpenIdProvider::name).toList();
     }
 
     /** Lets security officers view and manage sign-ins. */
     public OperatorRegister register() {
-        return register;
+        return new OperatorRegister(state, clock, inForce.current().terms().rules());
     }
 
     /** Tests a provider without signing anyone in. Empty if the provider is unknown or cannot be tested. */
     public Optional<ProviderCheck.Result> check(String provider) {
-        OpenIdProvider found = openId.get(provider);
-        if (found != null) {
-            return Optional.of(found.check());
+        SignInProviders now = inForce.current();
+        Optional<OpenIdProvider> found = now.openId(provider);
+        if (found.isPresent()) {
+            return found.map(OpenIdProvider::check);
         }
-        return Optional.ofNullable(passwords.get(provider))
+        return password(now, provider)
                 .map(PasswordProvider::authenticator)
                 .flatMap(it -> it instanceof ProviderCheck checked ? Optional.of(checked.check()) : Optional.empty());
     }
 
+    private Optional<PasswordProvider> password(SignInProviders now, String provider) {
+        return provider.equals(breakGlass.provider())
+                ? Optional.of(new PasswordProvider(breakGlass, BreakGlassAuthenticator.MAPPING))
+                : now.password(provider);
+    }
+
     /** Checks the first factor. The caller closes {@code credentials}. */
     public SignIn signIn(String provider, NameAndPassword credentials, SourceAddress source) {
-        PasswordProvider found = passwords.get(provider);
-        SignIn result =
-                found == null ? unknown() : signIns.signIn(found.authenticator(), found.mapping(), credentials, source);
+        SignInProviders now = inForce.current();
+        SignIn result = password(now, provider)
+                .map(it -> signIns(now).signIn(it.authenticator(), it.mapping(), credentials, source))
+                .orElseGet(OperatorSignInService::unknown);
         return counted(provider, logged(result, source));
     }
 
     /** Signs in with the client certificate from a TLS handshake. */
     public SignIn signIn(ClientCertificate credentials, SourceAddress source) {
+        SignInProviders now = inForce.current();
         return logged(
-                certificate
-                        .map(it -> signIns.signIn(it.authenticator(), it.mapping(), it.policy(), credentials, source))
+                now.certificate()
+                        .map(it ->
+                                signIns(now).signIn(it.authenticator(), it.mapping(), it.policy(), credentials, source))
                         .orElseGet(OperatorSignInService::unknown),
                 source);
     }
@@ -193,15 +222,17 @@ public final class OperatorSignInService implements AutoCloseable {
      * @throws IOException if the provider is unreachable
      */
     public Optional<OidcAuthenticator.Beginning> beginInBrowser(String provider) throws IOException {
-        OpenIdProvider found = openId.get(provider);
-        return found == null ? Optional.empty() : Optional.of(found.beginInBrowser());
+        Optional<OpenIdProvider> found = inForce.current().openId(provider);
+        return found.isEmpty() ? Optional.empty() : Optional.of(found.get().beginInBrowser());
     }
 
     /** Continues a browser sign-in with the provider's response. */
     public SignIn signIn(String provider, AuthorizationResponse credentials, SourceAddress source) {
-        OpenIdProvider found = openId.get(provider);
-        return counted(
-                provider, logged(found == null ? unknown() : found.signIn(signIns, credentials, source), source));
+        SignInProviders now = inForce.current();
+        SignIn result = now.openId(provider)
+                .map(it -> it.signIn(signIns(now), now.terms().rules().mapping(provider), credentials, source))
+                .orElseGet(OperatorSignInService::unknown);
+        return counted(provider, logged(result, source));
     }
 
     /**
@@ -212,14 +243,16 @@ public final class OperatorSignInService implements AutoCloseable {
      */
     public Optional<OidcDeviceAuthenticator.Beginning> beginOnDevice(String provider, SourceAddress source)
             throws IOException {
-        OpenIdProvider found = openId.get(provider);
-        return found == null ? Optional.empty() : found.beginOnDevice(source);
+        Optional<OpenIdProvider> found = inForce.current().openId(provider);
+        return found.isEmpty() ? Optional.empty() : found.get().beginOnDevice(source);
     }
 
     /** Polls a device sign-in, on any node. Refused with {@link Reason#PENDING} until the operator confirms. */
     public SignIn signIn(String provider, DeviceCode credentials, SourceAddress source) {
-        OpenIdProvider found = openId.get(provider);
-        SignIn result = found == null ? unknown() : found.signIn(signIns, credentials, source);
+        SignInProviders now = inForce.current();
+        SignIn result = now.openId(provider)
+                .map(it -> it.signIn(signIns(now), now.terms().rules().mapping(provider), credentials, source))
+                .orElseGet(OperatorSignInService::unknown);
         return OpenIdProvider.isWaiting(result) ? result : counted(provider, logged(result, source));
     }
 
@@ -228,10 +261,10 @@ public final class OperatorSignInService implements AutoCloseable {
      * accepted.
      */
     public Optional<Refusal> endAtProvider(String provider, String logoutToken) {
-        OpenIdProvider found = openId.get(provider);
-        Optional<Refusal> refusal = found == null
+        Optional<OpenIdProvider> found = inForce.current().openId(provider);
+        Optional<Refusal> refusal = found.isEmpty()
                 ? Optional.of(new Refusal(Reason.UNKNOWN_NAME, "unknown provider"))
-                : found.end(signIns, logoutToken);
+                : found.get().end(signIns(), logoutToken);
         refusal.ifPresentOrElse(
                 it -> LOG.warn("refused a logout token: {}, {}", it.reason(), it.detail()),
                 () -> LOG.info("provider {} ended sign-ins with a logout token", provider));
@@ -240,7 +273,7 @@ public final class OperatorSignInService implements AutoCloseable {
 
     /** Checks the one-time code. The caller wipes it. */
     public SignIn finish(SessionToken pending, char[] code, SourceAddress source) {
-        return counted(CODE, logged(signIns.finish(pending, code, source), source));
+        return counted(CODE, logged(signIns().finish(pending, code, source), source));
     }
 
     private static SignIn unknown() {
@@ -251,7 +284,7 @@ public final class OperatorSignInService implements AutoCloseable {
     private SignIn logged(SignIn result, SourceAddress source) {
         return switch (result) {
             case SignIn.Accepted(Operator operator, SessionToken token) -> {
-                if (operator.id().provider().equals(breakGlass)) {
+                if (operator.id().provider().equals(breakGlass.provider())) {
                     LOG.warn("ALARM: the break-glass account signed in from {}", source.text());
                 } else {
                     LOG.info("{} signed in from {} as {}", operator.id(), source.text(), operator.roles());
@@ -263,7 +296,7 @@ public final class OperatorSignInService implements AutoCloseable {
                 if (trail.write(person, act, AuditEntry.SUCCESS, "")) {
                     yield result;
                 }
-                signIns.signOut(token);
+                signIns().signOut(token);
                 token.close();
                 yield SignIn.refused(Reason.PROVIDER_UNAVAILABLE, "the audit log of this node cannot be written");
             }
@@ -283,27 +316,27 @@ public final class OperatorSignInService implements AutoCloseable {
 
     /** Creates a TOTP secret for an operator who may enrol. Empty if the pending sign-in has ended. */
     public Optional<TotpEnrolment> enrol(SessionToken pending) {
-        return signIns.enrol(pending);
+        return signIns().enrol(pending);
     }
 
     /** The operator of the session; empty if the session has ended. */
     public Optional<Operator> operator(SessionToken token) {
-        return signIns.operator(token);
+        return signIns().operator(token);
     }
 
     /** Like {@link #operator}, but does not reset the idle timeout. */
     public Optional<Operator> look(SessionToken token) {
-        return signIns.peek(token);
+        return signIns().peek(token);
     }
 
     /** The given token hashes whose sessions have ended. */
     public Set<Octets> over(Set<Octets> tokens) {
-        return signIns.ended(tokens);
+        return signIns().ended(tokens);
     }
 
     /** Whether {@code operator} has enrolled a second factor. */
     public boolean hasSecondFactor(OperatorId operator) {
-        return signIns.hasSecondFactor(operator);
+        return signIns().hasSecondFactor(operator);
     }
 
     /**
@@ -316,7 +349,7 @@ public final class OperatorSignInService implements AutoCloseable {
      */
     public Optional<Operator> reauthorize(
             OperatorId id, List<X509Certificate> chain, long authenticatedMillis, Permission permission) {
-        OperatorRegister.Entry entry = register.find(id);
+        OperatorRegister.Entry entry = register().find(id);
         if (entry.lockedUntilMillis().isPresent()) {
             return Optional.empty();
         }
@@ -329,23 +362,21 @@ public final class OperatorSignInService implements AutoCloseable {
         if (!id.provider().equals(CertificateProvider.NAME)) {
             return signedIn;
         }
-        return certificate.flatMap(provider -> provider.holder(chain)
-                .filter(holder -> holder.id().equals(id) && holder.may(permission))
-                .flatMap(holder -> provider.needsCode(holder, entry.secondFactor()) ? signedIn : Optional.of(holder)));
+        return inForce.current()
+                .certificate()
+                .flatMap(provider -> provider.holder(chain)
+                        .filter(holder -> holder.id().equals(id) && holder.may(permission))
+                        .flatMap(holder ->
+                                provider.needsCode(holder, entry.secondFactor()) ? signedIn : Optional.of(holder)));
     }
 
     public void signOut(SessionToken token) {
-        signIns.signOut(token);
+        signIns().signOut(token);
     }
 
     @Override
     public void close() {
         sweeper.shutdownNow();
-        openId.values().forEach(OpenIdProvider::close);
-        passwords.values().forEach(provider -> {
-            if (provider.authenticator() instanceof LdapAuthenticator directory) {
-                directory.close();
-            }
-        });
+        inForce.close();
     }
 }

@@ -18,6 +18,7 @@ import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.time.Duration;
@@ -73,6 +74,13 @@ final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Optional<ClusterUpgrade> upgrade() {
         return Optional.empty();
+    }
+
+    Optional<OperatorSettingsService> settings = Optional.empty();
+
+    @Override
+    public Optional<OperatorSettingsService> operatorSettings() {
+        return settings;
     }
 
     @Override

@@ -25,8 +25,10 @@ import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
+import io.craton.hsm.ops.operators.MemorySettings;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
-import io.craton.hsm.ops.operators.SignInProviderFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -55,8 +57,12 @@ class OperatorResourceTest {
     @BeforeEach
     void open() throws Exception {
         NodeConfiguration configuration = new NodeFiles(directory).load();
-        service = SignInProviderFactory.open(
-                configuration, state, key, fixture.hsm.secrets(), new MemoryTrail().operators());
+        Files.createDirectories(configuration.node().dataDirectory());
+        OperatorSettingsService settings =
+                new OperatorSettingsService(configuration, key, new MemoryTrail().operators());
+        service = OperatorSignInService.open(
+                configuration, settings, new MemorySettings(), state, key, new MemoryTrail().operators());
+        fixture.settings = Optional.of(settings);
         fixture.service = Optional.of(service);
         routes = Stream.of(
                         new OperatorResource(fixture).routes(), new ProviderResource(configuration, fixture).routes())

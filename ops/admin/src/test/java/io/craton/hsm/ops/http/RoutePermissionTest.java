@@ -114,6 +114,7 @@ class RoutePermissionTest {
                 AdminOperation.APPROVAL_DENY,
                 AdminOperation.TOKEN_SESSION_CLOSE,
                 AdminOperation.PROVIDER_TEST,
+                AdminOperation.PROVIDER_TEST_SETTINGS,
                 AdminOperation.DIAGNOSTICS_COLLECT,
                 AdminOperation.LOG_SET_LEVEL,
                 AdminOperation.SELF_TEST_RUN);

@@ -46,9 +46,12 @@ public final class TestSignInService {
     public static OperatorSignInService of(OperatorState state, CertificateProvider certificates) {
         return new OperatorSignInService(
                 state,
-                new Terms("test", SecondFactorPolicy.DEFAULT, SessionTerms.DEFAULT),
                 ClusterKey.of(new byte[ClusterKey.BYTES]),
-                new OperatorSignInService.Providers(List.of(), List.of(), Optional.of(certificates)),
+                () -> new SignInProviders(
+                        new Terms("test", SecondFactorPolicy.DEFAULT, SessionTerms.DEFAULT),
+                        List.of(),
+                        List.of(),
+                        Optional.of(certificates)),
                 Clock.systemUTC(),
                 new MemoryTrail().operators());
     }

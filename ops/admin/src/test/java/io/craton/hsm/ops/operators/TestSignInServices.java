@@ -17,9 +17,8 @@ public final class TestSignInServices {
             OperatorState state, Terms terms, OperatorSignInService.PasswordProvider provider, Clock clock) {
         return new OperatorSignInService(
                 state,
-                terms,
                 ClusterKey.of(new byte[32]),
-                new OperatorSignInService.Providers(List.of(provider), List.of(), Optional.empty()),
+                () -> new SignInProviders(terms, List.of(provider), List.of(), Optional.empty()),
                 clock,
                 new MemoryTrail().operators());
     }

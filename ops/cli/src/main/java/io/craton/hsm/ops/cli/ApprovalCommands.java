@@ -11,12 +11,14 @@ import picocli.CommandLine.Parameters;
         name = "approval",
         description = "List, approve and deny changes that require approval.",
         footer =
-                "The last approval executes the change. If the request contains a PIN or uses a token session, the requester must run the command again.",
+                "The last approval executes the change. If the request contains a secret or uses a token session, the requester must run the command again.",
         subcommands = {
             ApprovalCommands.List.class,
             ApprovalCommands.Show.class,
             ApprovalCommands.Approve.class,
-            ApprovalCommands.Deny.class
+            ApprovalCommands.Deny.class,
+            ApprovalRuleCommands.Rules.class,
+            ApprovalRuleCommands.Require.class
         })
 final class ApprovalCommands {
 

@@ -12,14 +12,19 @@ import picocli.CommandLine.Parameters;
 /** The {@code operator} commands: operators, their sign-ins and identity providers. */
 @Command(
         name = "operator",
-        description = "Manage operators' sessions and second factors. Show identity providers.",
+        description = "Manage operators: roles, sign-in providers, sessions and second factors.",
         subcommands = {
             OperatorCommands.List.class,
             OperatorCommands.Unlock.class,
             OperatorCommands.AllowEnrolment.class,
             OperatorCommands.ResetSecondFactor.class,
             OperatorCommands.EndSessions.class,
+            RoleCommands.Roles.class,
+            RoleCommands.Grant.class,
+            RoleCommands.Revoke.class,
+            RoleCommands.Policy.class,
             OperatorCommands.Providers.class,
+            ProviderCommands.class,
             OperatorCommands.Test.class
         })
 final class OperatorCommands {
@@ -168,6 +173,13 @@ final class OperatorCommands {
         private static String table(JsonNode found) {
             TextTable table = new TextTable("PROVIDER", "KIND", "GROUP", "ROLES");
             for (JsonNode provider : found.path("providers")) {
+                if (provider.path("groups").isEmpty()) {
+                    table.row(
+                            provider.path("name").asText(),
+                            provider.path("kind").asText(),
+                            "",
+                            "");
+                }
                 for (JsonNode group : provider.path("groups")) {
                     table.row(
                             provider.path("name").asText(),

@@ -26,14 +26,13 @@ final class OpenIdSection {
             section.refuse("issuer", "expected a URL without a query or fragment");
         }
         Optional<Path> authorities = Optional.empty();
-        if (section.has("authorities")) {
+        if (section.isInFile() && section.has("authorities")) {
             authorities = Optional.of(NodeConfigurationReader.checked(
                     section, "authorities", section.path("authorities"), FileChecks::certificate));
         }
         Section client = section.section("client");
         String id = client.string("id", "the client_id of this cluster at the provider");
-        Path secretFile =
-                NodeConfigurationReader.checked(client, "secret-file", client.path("secret-file"), FileChecks::secret);
+        Path secretFile = SignInSection.file(client, "secret-file", FileChecks::secret);
         URI redirect = redirect(client, name);
         client.refuseUnknownKeys();
         OidcSettings.Claims claims = claims(section.optionalSection("claims"));

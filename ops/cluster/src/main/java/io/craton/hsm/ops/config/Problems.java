@@ -11,15 +11,17 @@ final class Problems {
     /** Further problems are not reported; this many suggest that it is the wrong file. */
     static final int MAX_REPORTED = 50;
 
-    private final Path file;
+    /** Null if the settings are not from a file. */
+    private final @Nullable Path file;
+
     private final List<String> lines = new ArrayList<>();
 
-    Problems(Path file) {
+    Problems(@Nullable Path file) {
         this.file = file;
     }
 
     void add(@Nullable ConfigOrigin origin, String key, String text) {
-        add(position(origin) + ": " + key + ": " + text);
+        add((file == null ? "" : position(file, origin) + ": ") + key + ": " + text);
     }
 
     void add(String text) {
@@ -36,7 +38,7 @@ final class Problems {
         return new ConfigurationException(lines);
     }
 
-    private String position(@Nullable ConfigOrigin origin) {
+    private static String position(Path file, @Nullable ConfigOrigin origin) {
         return origin == null || origin.lineNumber() <= 0 ? file.toString() : file + ":" + origin.lineNumber();
     }
 }

@@ -26,10 +26,11 @@ final class RoleLists {
         return roles;
     }
 
-    /** Reads the section's {@code roles} list, which maps groups to roles. */
+    /** Reads the optional {@code roles} list of a section in a file, which maps groups to roles. */
     static Map<String, Set<Role>> byGroup(Section section, String group) {
         Map<String, Set<Role>> roles = new LinkedHashMap<>();
-        for (Section entry : section.sections("roles")) {
+        for (Section entry :
+                section.isInFile() && section.has("roles") ? section.sections("roles") : List.<Section>of()) {
             String name = entry.string("group", group);
             Set<Role> given = roles(entry, "roles", entry.strings("roles", "a list of roles"));
             if (roles.put(name, given) != null) {

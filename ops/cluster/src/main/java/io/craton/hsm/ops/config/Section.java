@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,13 +25,20 @@ final class Section {
 
     private final String path;
     private final @Nullable ConfigObject values;
-    private final Path base;
+
+    /** The directory of the file; null if the settings come from the API and must not name files. */
+    private final @Nullable Path base;
+
     private final Problems problems;
     private final EffectiveSettings settings;
     private final Set<String> known = new TreeSet<>();
 
     private Section(
-            String path, @Nullable ConfigObject values, Path base, Problems problems, EffectiveSettings settings) {
+            String path,
+            @Nullable ConfigObject values,
+            @Nullable Path base,
+            Problems problems,
+            EffectiveSettings settings) {
         this.path = path;
         this.values = values;
         this.base = base;
@@ -41,6 +49,22 @@ final class Section {
     /** The whole file. Relative paths are resolved against {@code base}. */
     static Section root(ConfigObject values, Path base, Problems problems, EffectiveSettings settings) {
         return new Section("", values, base, problems, settings);
+    }
+
+    /** Settings that were given through the API. */
+    static Section withoutFiles(ConfigObject values, Problems problems) {
+        return new Section("", values, null, problems, new EffectiveSettings());
+    }
+
+    /** Whether the section is part of a configuration file. Only then may it name other files. */
+    boolean isInFile() {
+        return base != null;
+    }
+
+    private Path resolve(String text) {
+        return Objects.requireNonNull(base, "only a configuration file may name files")
+                .resolve(text)
+                .normalize();
     }
 
     /** A required sub-section. */
@@ -208,17 +232,14 @@ final class Section {
     /** Required paths, each made absolute. */
     List<Path> paths(String key) {
         return files(
-                key,
-                strings(key, "a list of paths").stream()
-                        .map(text -> base.resolve(text).normalize())
-                        .toList());
+                key, strings(key, "a list of paths").stream().map(this::resolve).toList());
     }
 
     /** A required path, made absolute. Returns {@code null} and records a problem if it is missing or malformed. */
     @Nullable
     Path path(String key) {
         String text = string(key, "a path");
-        return text.isEmpty() ? null : files(key, base.resolve(text).normalize());
+        return text.isEmpty() ? null : files(key, resolve(text));
     }
 
     /** A path with a default. */

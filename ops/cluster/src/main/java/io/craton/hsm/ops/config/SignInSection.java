@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.ldap.LdapSettings.Groups;
@@ -16,15 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Reads the {@code sign-in} section. */
 final class SignInSection {
     private static final int MAX_SERVERS = LdapSettings.MAX_SERVERS;
     private static final int MAX_OPEN_ID = 8;
-
-    /** The provider name of operators who sign in with a client certificate. */
-    private static final String CERTIFICATE = "certificate";
 
     private SignInSection() {}
 
@@ -39,7 +39,7 @@ final class SignInSection {
                 .word("second-factor", List.of("exempt", "required"), "exempt")
                 .equals("required");
         certificate.refuseUnknownKeys();
-        Set<String> names = new HashSet<>(Set.of(BreakGlass.ID.provider(), CERTIFICATE));
+        Set<String> names = reservedNames();
         List<Directory> directories = new ArrayList<>();
         for (Section entry : section.has("directories") ? section.sections("directories") : List.<Section>of()) {
             directories.add(directory(entry, names));
@@ -53,6 +53,17 @@ final class SignInSection {
         }
         section.refuseUnknownKeys();
         return new SignIn(terms, policy, certificatesNeedCode, directories, openId);
+    }
+
+    static Set<String> reservedNames() {
+        return new HashSet<>(Set.of(BreakGlass.ID.provider(), OperatorId.CERTIFICATE));
+    }
+
+    /** Reads a required file name. Settings from the API have none, so the key is unknown there. */
+    static Path file(Section section, String key, Function<Path, Optional<String>> problemWith) {
+        return section.isInFile()
+                ? NodeConfigurationReader.checked(section, key, section.path(key), problemWith)
+                : NodeConfigurationReader.orAbsent(null);
     }
 
     /** Reads a provider name, which must be unique and start with a letter. */
@@ -83,7 +94,7 @@ final class SignInSection {
                         Duration.ofMinutes(absolute).toMillis());
     }
 
-    private static Directory directory(Section section, Set<String> taken) {
+    static Directory directory(Section section, Set<String> taken) {
         String name = providerName(section, taken);
         List<Server> servers = new ArrayList<>();
         List<Section> entries = section.sections("servers");
@@ -99,12 +110,10 @@ final class SignInSection {
         }
         boolean startTls =
                 section.word("security", List.of("ldaps", "start-tls"), "ldaps").equals("start-tls");
-        Path authorities = NodeConfigurationReader.checked(
-                section, "authorities", section.path("authorities"), FileChecks::certificate);
+        Path authorities = file(section, "authorities", FileChecks::certificate);
         Section account = section.section("account");
         String accountDn = account.string("dn", "the DN of the account used for searches");
-        Path passwordFile = NodeConfigurationReader.checked(
-                account, "password-file", account.path("password-file"), FileChecks::secret);
+        Path passwordFile = file(account, "password-file", FileChecks::secret);
         account.refuseUnknownKeys();
         Directory directory = new Directory(
                 name,

@@ -24,6 +24,7 @@ import io.craton.hsm.ops.metrics.PrometheusExporter;
 import io.craton.hsm.ops.metrics.Readings;
 import io.craton.hsm.ops.metrics.SlotReadings;
 import io.craton.hsm.ops.operators.CertificateProvider;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.SignInCount;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
@@ -66,8 +67,10 @@ final class AdminEndpoint implements AutoCloseable {
             throws NodeStartException {
         Admin admin = configuration.admin().orElseThrow();
         try (CloseStack started = new CloseStack()) {
+            OperatorSettingsService settings = node.operatorSettings().orElseThrow();
+            CertificateProvider provider = CertificateProvider.of(admin, settings.lastKnown());
             CertificateGate certificates =
-                    new CertificateGate(CertificateProvider.of(admin, configuration.signIn()), node::operators);
+                    new CertificateGate(() -> provider.under(settings.current()), node::operators);
             SessionGate gate = new SessionGate(node::operators, certificates);
             Readings readings = new Readings(
                     node,

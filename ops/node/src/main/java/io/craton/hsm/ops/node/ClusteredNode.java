@@ -38,6 +38,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.operators.BreakGlassFile;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.status.NodeReport;
@@ -311,6 +312,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public Optional<OperatorSignInService> operators() {
                 return Optional.ofNullable(serving).map(ServingParts::signIn);
+            }
+
+            @Override
+            public Optional<OperatorSettingsService> operatorSettings() {
+                return Optional.of(foundation.operatorSettings());
             }
 
             @Override

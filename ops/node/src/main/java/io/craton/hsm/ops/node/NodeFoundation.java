@@ -10,6 +10,7 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.upgrade.KnownLevel;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
@@ -26,6 +27,7 @@ record NodeFoundation(
         NodeCertificates certificates,
         ClusterKey clusterKey,
         NodeAudit audit,
+        OperatorSettingsService operatorSettings,
         CryptoModule crypto,
         RaftNode raft)
         implements AutoCloseable {
@@ -45,12 +47,22 @@ record NodeFoundation(
             clusterKey.markBlobs();
         }
         NodeAudit audit = started.add(NodeAudit.start(configuration));
+        OperatorSettingsService operatorSettings = operatorSettings(configuration, clusterKey, audit);
         // The self-tests take about as long as starting Raft, so run both in parallel.
         CompletableFuture<CryptoModule> opening = openCrypto(configuration);
         RaftNode raft = started.add(startRaft(settings(configuration, certificates.node()), opening));
         CryptoModule crypto = started.add(opened(opening));
         audit.tested(crypto);
-        return new NodeFoundation(level, certificates, clusterKey, audit, crypto, raft);
+        return new NodeFoundation(level, certificates, clusterKey, audit, operatorSettings, crypto, raft);
+    }
+
+    private static OperatorSettingsService operatorSettings(
+            NodeConfiguration configuration, ClusterKey key, NodeAudit audit) throws IOException, NodeStartException {
+        try {
+            return new OperatorSettingsService(configuration, key, audit.operators());
+        } catch (IllegalArgumentException e) {
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static CompletableFuture<CryptoModule> openCrypto(NodeConfiguration configuration) {

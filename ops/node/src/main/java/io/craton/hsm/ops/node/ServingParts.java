@@ -51,16 +51,15 @@ import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.operators.AgreedOperators;
+import io.craton.hsm.ops.operators.AgreedSettings;
 import io.craton.hsm.ops.operators.FormerTotpSeals;
 import io.craton.hsm.ops.operators.OperatorSignInService;
-import io.craton.hsm.ops.operators.SignInProviderFactory;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import io.craton.hsm.ops.upgrade.KnownLevel;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.journal.RaftJournalSetup;
 import io.craton.hsm.raft.replica.RaftNode;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +81,7 @@ final class ServingParts implements AutoCloseable {
     /** The replicated states other than tokens. */
     static final List<AgreedKind<?, ?>> AGREED = List.of(
             AgreedOperators.KIND,
+            AgreedSettings.KIND,
             ClusterUpgrade.KIND,
             KeyReplacement.KIND,
             Leaving.KIND,
@@ -186,8 +186,13 @@ final class ServingParts implements AutoCloseable {
             AgreedStates agreed = started.add(AgreedStates.start(system, consensus, AGREED));
             leases.agreeIn(agreed.state(DowningLeases.KIND));
             AgreedOperators operators = new AgreedOperators(agreed.state(AgreedOperators.KIND));
-            OperatorSignInService signIn = started.add(SignInProviderFactory.open(
-                    configuration, operators, clusterKey, crypto.secrets(), audit.operators()));
+            OperatorSignInService signIn = started.add(OperatorSignInService.open(
+                    configuration,
+                    foundation.operatorSettings(),
+                    new AgreedSettings(agreed, level::get),
+                    operators,
+                    clusterKey,
+                    audit.operators()));
             ClusterUpgrade upgrade = started.add(
                     new ClusterUpgrade(agreed.state(ClusterUpgrade.KIND), admin, level, clusterKey, failed));
             KeyReplacement keys = started.add(new KeyReplacement(
@@ -240,7 +245,7 @@ final class ServingParts implements AutoCloseable {
             }
             started.keep();
             return parts;
-        } catch (NodeSystemException | IOException | IllegalArgumentException e) {
+        } catch (NodeSystemException | IllegalArgumentException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
     }
@@ -277,6 +282,7 @@ final class ServingParts implements AutoCloseable {
                         AgreedOperators.KIND,
                         new FormerTotpSeals(clusterKey)::again,
                         _ -> new SignInEvent.PendingDropped(List.of())),
+                AgreedSettings.journal(agreed, clusterKey),
                 new AgreedJournal<>(
                         agreed.state(ClusterUpgrade.KIND),
                         ClusterUpgrade.KIND,

@@ -24,7 +24,7 @@ class ApprovalIT {
         cluster.makeOperator("requester", "approving-officers");
         cluster.makeOperator("approver", "approving-officers");
         cluster.makeOperator("reset-subject", "viewers");
-        try (ApiClient requester = ApiClient.operator(cluster.home(), TestCluster.APPROVING, "requester");
+        try (ApiClient requester = ApiClient.operator(cluster.home(), "n3", "requester");
                 ApiClient approver = ApiClient.operator(cluster.home(), "n2", "approver");
                 ApiClient subject = ApiClient.operator(cluster.home(), "n1", "reset-subject")) {
             awaitApprovals(requester);

@@ -172,12 +172,14 @@ class ConsoleIT {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
             page.navigate(url() + "/operators");
-            page.locator("#allow-name").fill("console-olga");
-            page.locator("#allow-provider").selectOption("local");
             page.click("button:text-is('Allow enrolment')");
+            page.locator("dialog[open] [name=name]").fill("console-olga");
+            page.click("dialog[open] button[type=submit]");
             seen(page.getByText("The operator may enrol until"));
             seen(page.locator("tr", new Page.LocatorOptions().setHasText("console-olga"))
                     .getByText("may enrol until"));
+            page.navigate(url() + "/operators/providers");
+            page.getByLabel("Actions for certificate").click();
             page.locator("form[action='/providers/certificate/test'] button").click();
             seen(page.getByText("The provider works."));
         }

@@ -60,11 +60,10 @@ final class TestCluster implements AutoCloseable {
     /** The node of the shared cluster that continues to verify without a majority. */
     static final String VERIFYING = "n3";
 
-    /** The node of the shared cluster at which resetting a second factor needs approval. Other tests make this change at n1. */
-    static final String APPROVING = "n3";
-
+    /** In the shared cluster, resetting a second factor needs approval. */
     private static final String APPROVERS =
-            "admin.operators.roles += { group = \"ou=approving-officers\", roles = [ approver, security-officer ] }\n";
+            "admin.operators.roles += { group = \"ou=approving-officers\", roles = [ approver, security-officer ] }\n"
+                    + "approvals.operator.reset-second-factor = 1\n";
 
     /** The meta group and the token groups. */
     private static final int GROUPS = 4;
@@ -152,10 +151,7 @@ final class TestCluster implements AutoCloseable {
                 home.resolve(VERIFYING).resolve("node.conf"),
                 "gateway.minority = verify-only\n",
                 StandardOpenOption.APPEND);
-        Files.writeString(
-                home.resolve(APPROVING).resolve("node.conf"),
-                "approvals.operator.reset-second-factor = 1\n",
-                StandardOpenOption.APPEND);
+
         SignInProviders.configure(home);
     }
 

@@ -11,6 +11,7 @@ import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.auth.approval.ApprovalEvent;
+import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.core.Octets;
@@ -46,6 +47,7 @@ class PersistedTypesTest {
     /** One event of each agreed kind. The tests of the codecs cover the other events. */
     private static final List<Object> EVENTS = List.of(
             new SignInEvent.PendingDropped(List.of()),
+            new OperatorSettings.Replaced(OperatorSettings.BLANK.next()),
             new ClusterLevel.Raised(2),
             new ClusterKeyEvent.Stored(Octets.wrap(new byte[8]), "n1"),
             new ApplicationEvent.Renewed(),

@@ -113,7 +113,8 @@ class ClusterSetupIT {
     private static void allowWebServerAndRequireApproval(RootFileSystem first) throws IOException {
         String page = Files.readString(Repository.resolve("docs/install/cluster-setup.md"));
         first.shell("""
-                        echo 'approvals.node.add = 1' >>/etc/craton-hsm/node.conf
+                        officer=/etc/craton-hsm/ca/operators/security-officer
+                        craton-admin --certificate $officer.pem --private-key $officer.key approval require node.add 1
                         craton-hsm operator-certificate --roles approver,cluster-admin bob
                         """ + find("(?s)(officer=\".*?)```", page).replace("sudo ", ""))
                 .succeeds();

@@ -56,6 +56,7 @@ public final class NodeConf {
               operators {
                 authorities = ../operators/operators.pem
                 revocation-lists = [ ../operators/operators.crl ]
+                # Imported only when the cluster first starts. Afterwards, use `craton-admin operator grant`.
                 roles = [
                   { group = "ou=administrators", roles = [ operator, security-officer, crypto-officer, cluster-admin ] }
             %s    ]
@@ -74,6 +75,7 @@ public final class NodeConf {
               operators {
                 authorities = operators.pem
                 revocation-lists = [ operators.crl ]
+                # Imported only when the cluster first starts. Afterwards, use `craton-admin operator grant`.
                 roles = [
             %s    ]
               }
@@ -277,7 +279,7 @@ public final class NodeConf {
         return scheme + "://" + (reachable.contains(":") ? "[" + reachable + "]" : reachable) + ":" + port;
     }
 
-    /** The roles that each organisational unit of an operator's certificate grants. */
+    /** The roles that each organisational unit of an operator's certificate grants in a new cluster. */
     Map<String, Set<String>> rolesOfUnits() {
         Map<String, Set<String>> units = new LinkedHashMap<>();
         if (config.hasPath("admin.operators.roles")) {
@@ -287,6 +289,8 @@ public final class NodeConf {
                     units.put(group.substring("ou=".length()), Set.copyOf(entry.getStringList("roles")));
                 }
             }
+        } else {
+            ROLES.forEach(role -> units.put(role + "s", Set.of(role)));
         }
         return units;
     }

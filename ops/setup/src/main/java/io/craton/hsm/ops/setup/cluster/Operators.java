@@ -124,8 +124,8 @@ public final class Operators {
     }
 
     private static SetupException noGroup(String role) {
-        return new SetupException("no group grants only the role " + role + "; add { group = \"ou=" + role
-                + "s\", roles = [ " + role + " ] } to admin.operators.roles on every node");
+        return new SetupException("no group grants only the role " + role + "; use --group " + role
+                + "s, and run 'craton-admin operator grant " + role + " --group ou=" + role + "s'");
     }
 
     /** The roles that these groups grant, according to the nodes' configuration. */

@@ -51,7 +51,8 @@ public final class OperatorCertificateCommand extends FilesCommand {
     @Option(
             names = "--group",
             paramLabel = "NAME",
-            description = "A group of your own, which admin.operators.roles lists as ou=NAME. Can be repeated.")
+            description =
+                    "A group of your own, to which 'craton-admin operator grant' gives roles as ou=NAME. Can be repeated.")
     private List<String> groups = new ArrayList<>();
 
     @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
@@ -128,7 +129,9 @@ public final class OperatorCertificateCommand extends FilesCommand {
         List<String> granted = operators.rolesOf(units);
         print("Issued a certificate for the operator " + name + ", valid until "
                 + date(issued.getNotAfter().toInstant()) + ". Roles: "
-                + (granted.isEmpty() ? "none, until admin.operators.roles lists the group" : String.join(", ", granted))
+                + (granted.isEmpty()
+                        ? "those of the group; see 'craton-admin operator roles'"
+                        : String.join(", ", granted))
                 + ".");
         if (pkcs12) {
             operators.exportPkcs12(name, password);

@@ -1,0 +1,92 @@
+package io.craton.hsm.auth.settings;
+
+import io.craton.hsm.auth.Membership;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.RoleMapping;
+import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SignInSession;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** One revision of the operator settings, prepared for checking requests. Immutable. */
+public final class AccessRules {
+    private static final RoleMapping NO_ROLES = new RoleMapping(Map.of(), Map.of());
+
+    private final OperatorSettings settings;
+    private final Map<String, RoleMapping> mappings;
+
+    public AccessRules(OperatorSettings settings) {
+        this.settings = settings;
+        this.mappings = settings.roles().keySet().stream()
+                .map(Assignee::provider)
+                .distinct()
+                .collect(Collectors.toUnmodifiableMap(
+                        provider -> provider, provider -> mapping(settings.rolesAt(provider))));
+    }
+
+    private static RoleMapping mapping(Map<Assignee, Set<Role>> assignments) {
+        Map<String, Set<Role>> groups = new HashMap<>();
+        Map<String, Set<Role>> operators = new HashMap<>();
+        assignments.forEach((assignee, roles) ->
+                (assignee.kind() == Assignee.Kind.GROUP ? groups : operators).put(assignee.name(), roles));
+        return new RoleMapping(groups, operators);
+    }
+
+    public OperatorSettings settings() {
+        return settings;
+    }
+
+    public long revision() {
+        return settings.revision();
+    }
+
+    public RoleMapping mapping(String provider) {
+        return mappings.getOrDefault(provider, NO_ROLES);
+    }
+
+    /** The session with the roles and limits that it has now; empty if it has expired or is no longer allowed. */
+    public Optional<SignInSession> apply(SignInSession session, long atMillis) {
+        return (revision() == 0 ? Optional.of(session) : revised(session)).filter(revised -> !revised.isOver(atMillis));
+    }
+
+    private Optional<SignInSession> revised(SignInSession session) {
+        SessionTerms limits = settings.policy().sessions();
+        SessionTerms shorter = new SessionTerms(
+                Math.min(limits.idleMillis(), session.terms().idleMillis()),
+                Math.min(limits.absoluteMillis(), session.terms().absoluteMillis()));
+        return revised(session.operator())
+                .map(operator -> new SignInSession(
+                        operator,
+                        session.source(),
+                        session.provider(),
+                        shorter,
+                        session.openedMillis(),
+                        session.seenMillis()));
+    }
+
+    private Optional<Operator> revised(Operator operator) {
+        if (operator.id().equals(BreakGlass.ID)) {
+            return Optional.of(operator);
+        }
+        Membership groups = operator.groups();
+        if (groups.revision() == 0) {
+            // The session was opened before the import. Without its groups, no later change can be applied to it.
+            return revision() == OperatorSettings.IMPORTED ? Optional.of(operator) : Optional.empty();
+        }
+        String provider = operator.id().provider();
+        Set<Role> roles = mapping(provider).rolesOf(operator.id(), groups);
+        boolean providerChanged = settings.provider(provider)
+                .filter(it -> it.revision() > groups.revision())
+                .isPresent();
+        boolean lacksCode = operator.secondFactor() != Operator.SecondFactorUse.SHOWN
+                && settings.policy().secondFactorOf(provider).requires(roles);
+        return roles.isEmpty() || providerChanged || lacksCode
+                ? Optional.empty()
+                : Optional.of(new Operator(operator.id(), roles, operator.secondFactor(), groups));
+    }
+}

@@ -1,0 +1,68 @@
+package io.craton.hsm.auth.settings;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
+import java.util.Comparator;
+
+/**
+ * A group or a single operator to which roles are assigned.
+ *
+ * @param name exactly as the provider writes it; for an LDAP group, its normalized DN
+ */
+public record Assignee(String provider, Kind kind, String name) implements Comparable<Assignee> {
+    public static final int MAX_GROUP_CHARS = 1_024;
+
+    /** The prefix of a certificate group that names a single person. */
+    private static final String SUBJECT = "subject=";
+
+    private static final Comparator<Assignee> ORDER = Comparator.comparing(Assignee::provider)
+            .thenComparing(Assignee::kind)
+            .thenComparing(Assignee::name);
+
+    public enum Kind {
+        GROUP,
+        OPERATOR
+    }
+
+    /** @throws IllegalArgumentException if the provider or the name is invalid */
+    public Assignee {
+        OperatorId.requireProvider(provider);
+        if (kind == Kind.OPERATOR && !OperatorId.isName(name)) {
+            throw new IllegalArgumentException("an operator name must have 1 to " + OperatorId.MAX_NAME_BYTES
+                    + " bytes and no control characters");
+        }
+        if (!isGroup(name)) {
+            throw new IllegalArgumentException(
+                    "a group must have 1 to " + MAX_GROUP_CHARS + " characters and no control characters");
+        }
+    }
+
+    /** Whether {@code text} can be the name of a group. */
+    public static boolean isGroup(String text) {
+        return !text.isBlank()
+                && text.length() <= MAX_GROUP_CHARS
+                && text.codePoints().noneMatch(Assignee::isUnusable);
+    }
+
+    private static boolean isUnusable(int point) {
+        return Character.isISOControl(point) || Character.getType(point) == Character.SURROGATE;
+    }
+
+    /** Whether the roles of this assignee are, or may be, roles of {@code operator}. */
+    public boolean mayInclude(Operator operator) {
+        return switch (kind) {
+            case OPERATOR -> operator.id().isSamePerson(new OperatorId(provider, name));
+            case GROUP ->
+                provider.equals(operator.id().provider()) && operator.groups().mayInclude(name);
+        };
+    }
+
+    boolean isOnePerson() {
+        return kind == Kind.OPERATOR || name.startsWith(SUBJECT);
+    }
+
+    @Override
+    public int compareTo(Assignee other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -1,0 +1,71 @@
+package io.craton.hsm.ops.api;
+
+import io.craton.hsm.auth.approval.ApprovalLimits;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.SettingsRoutes.Edit;
+import io.craton.hsm.ops.api.SettingsRoutes.RefusedException;
+import io.craton.hsm.ops.config.ApiSettings;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lists and sets the number of approvals that each change needs. */
+final class ApprovalRuleResource {
+    /** @param approvers 0 removes the rule */
+    record Rule(String operation, Integer approvers) implements Route.OnRecord {}
+
+    /** @param approvers 0 if the change needs no approval */
+    record RuleEntry(String operation, String title, int approvers) {}
+
+    /** @param rules one for each operation that supports approval */
+    record Rules(List<RuleEntry> rules) {}
+
+    private final SettingsRoutes settings;
+
+    ApprovalRuleResource(NodeAccess node) {
+        this.settings = new SettingsRoutes(node);
+    }
+
+    List<Route<?, ?>> routes() {
+        return List.of(
+                settings.read(AdminOperation.APPROVAL_RULE_LIST, Rules.class, ApprovalRuleResource::list),
+                settings.change(AdminOperation.APPROVAL_RULE_SET, Rule.class, (now, call) -> set(now, call.request())));
+    }
+
+    private static Rules list(OperatorSettings now) {
+        return new Rules(Stream.of(AdminOperation.values())
+                .filter(AdminOperation::supportsApproval)
+                .map(operation -> new RuleEntry(operation.id(), operation.title(), now.approvers(operation)))
+                .sorted(Comparator.comparing(RuleEntry::operation))
+                .toList());
+    }
+
+    private static Edit set(OperatorSettings now, Rule rule) {
+        AdminOperation operation = AdminOperation.named(rule.operation())
+                .filter(AdminOperation::supportsApproval)
+                .orElseThrow(
+                        () -> new RefusedException(
+                                ProblemKind.NOT_FOUND,
+                                "There is no such operation, or it does not support approval. See 'craton-admin approval rules --all'."));
+        int approvers = rule.approvers();
+        if (approvers < 0 || approvers > ApprovalLimits.MAX_APPROVERS) {
+            throw new IllegalArgumentException(
+                    "approvers: expected a whole number from 0 to " + ApprovalLimits.MAX_APPROVERS);
+        }
+        Optional<String> missing = ApiSettings.missingApprovers(now, operation, approvers);
+        if (missing.isPresent()) {
+            throw new RefusedException(ProblemKind.CONFLICT, "The rule " + missing.get() + ".");
+        }
+        return new Edit(
+                now.withApprovers(operation, approvers),
+                ChangeSummary.of("Require " + words(approvers) + " instead of " + words(now.approvers(operation))
+                        + " for " + operation.id() + " (" + operation.title() + ")"),
+                operation.id() + " now needs " + words(approvers) + ".");
+    }
+
+    private static String words(int approvers) {
+        return approvers == 0 ? "no approval" : ChangeSummary.count(approvers, "approval");
+    }
+}

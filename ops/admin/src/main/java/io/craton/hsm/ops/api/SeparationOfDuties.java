@@ -1,0 +1,87 @@
+package io.craton.hsm.ops.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.approval.ChangeRequest;
+import io.craton.hsm.auth.approval.ChangeText;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Permission;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The rules that keep operators from changing their own permissions, and from avoiding approvals. */
+final class SeparationOfDuties {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The changes by which the break-glass account repairs access. Approvers may be unable to sign in then. */
+    private static final Set<AdminOperation> REPAIRS = EnumSet.of(
+            AdminOperation.ROLE_GRANT,
+            AdminOperation.ROLE_REVOKE,
+            AdminOperation.PROVIDER_SET,
+            AdminOperation.PROVIDER_REMOVE,
+            AdminOperation.SIGN_IN_POLICY_SET,
+            AdminOperation.APPROVAL_RULE_SET);
+
+    private SeparationOfDuties() {}
+
+    /**
+     * The number of approvals that a call needs. A change that could create approvers, or that changes a rule, needs as
+     * many as the rules that it could be used to avoid.
+     */
+    static int needed(OperatorSettings settings, AdminOperation operation, ApiCall<?> call) {
+        if (REPAIRS.contains(operation) && call.caller().id().equals(BreakGlass.ID)) {
+            return 0;
+        }
+        int implied = switch (call.request()) {
+            case RoleResource.Assignment it
+            when operation == AdminOperation.ROLE_GRANT ->
+                it.roles().stream().anyMatch(SeparationOfDuties::isApprover) ? settings.mostApprovers() : 0;
+            case ProviderSettings it -> hasApprovers(settings, it.provider()) ? settings.mostApprovers() : 0;
+            case ApprovalRuleResource.Rule it ->
+                AdminOperation.named(it.operation()).map(settings::approvers).orElse(0);
+            case Object _ -> 0;
+        };
+        return Math.max(settings.approvers(operation), implied);
+    }
+
+    private static boolean isApprover(@Nullable String label) {
+        return Role.APPROVER.label().equals(label);
+    }
+
+    /** Whoever controls the settings of a provider can sign in as any of its operators. */
+    private static boolean hasApprovers(OperatorSettings settings, String provider) {
+        return settings.rolesAt(provider).values().stream().anyMatch(roles -> roles.contains(Role.APPROVER));
+    }
+
+    /** Whether a request changes, or may change, the approver's own access: by name, by a group or by their provider. */
+    static boolean concerns(OperatorSettings settings, ChangeRequest request, Operator approver) {
+        AdminOperation operation = AdminOperation.named(request.operation()).orElseThrow();
+        if (!operation.permission().equals(Optional.of(Permission.MANAGE_OPERATORS))) {
+            return false;
+        }
+        String text = ChangeText.parse(request.text()).request();
+        try {
+            JsonNode fields =
+                    text.contains("{") ? JSON.readTree(text.substring(text.indexOf('{'))) : JSON.createObjectNode();
+            String provider = fields.path("provider").asText(OperatorId.CERTIFICATE);
+            if (fields.has("name")) {
+                return approver.id()
+                        .isSamePerson(
+                                new OperatorId(provider, fields.path("name").asText()));
+            }
+            return fields.has("group")
+                    ? settings.group(provider, fields.path("group").asText()).mayInclude(approver)
+                    : fields.has("provider") && provider.equals(approver.id().provider());
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            return true;
+        }
+    }
+}

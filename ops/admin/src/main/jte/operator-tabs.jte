@@ -1,0 +1,3 @@
+@import java.util.List
+@param String current
+@template.ui.tabs(label = "Views", current = current, tabs = List.of("/operators", "Sign-ins", "/operators/roles", "Roles", "/operators/permissions", "Permissions", "/operators/providers", "Providers", "/operators/rules", "Rules"))
