@@ -8,6 +8,7 @@
  *   silent=N        answers nothing from request N on
  *   drop=N          closes the connection instead of answering request N, once
  *   retry=N         answers the first N requests with the retry flag
+ *   denies=N        refuses request N because of a rule
  *   forget=N        forgets multi-part operations before request N
  *   garble=N        sends garbage instead of reply N
  *   new-identity=1  rejects the identity that a process presents, once
@@ -72,7 +73,7 @@ static struct parts operations[MAX_OPERATIONS];
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static FILE *notes;
 static atomic_uint requests;
-static unsigned silent, drop_at, retry, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
+static unsigned silent, drop_at, retry, denies, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
 static unsigned holds, receipts, uncommitted, restarts;
 static atomic_uint presences;
 static unsigned parks, max_sessions;
@@ -792,6 +793,9 @@ static bool serve_frame(int fd, uint8_t *frame, uint32_t size, uint64_t *told) {
         CK_RV code = x.type == CH_TYPE_TOKEN_INFO || x.type == CH_TYPE_OPEN_SESSION ? CKR_TOKEN_NOT_PRESENT : CKR_DEVICE_ERROR;
         return reply(fd, &x, code, CH_FLAG_RETRY | CH_FLAG_NO_MAJORITY);
     }
+    if (number != 0 && number == denies) {
+        return reply(fd, &x, CKR_DEVICE_MEMORY, CH_FLAG_RULE);
+    }
     if (number != 0 && number == garble) {
         return write_all(fd, (const uint8_t *)"\xff\xff\xff\xff rubbish", 12);
     }
@@ -832,7 +836,7 @@ static void option(const char *text_of) {
         unsigned *value;
     } names[] = {
         {"silent=", &silent}, {"drop=", &drop_at}, {"retry=", &retry},
-        {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
+        {"denies=", &denies}, {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
         {"parks=", &parks}, {"sessions=", &max_sessions},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
         {"approved=", &approved}, {"absent=", &absent}, {"closes=", &closes},

@@ -259,6 +259,25 @@ static void counts_a_move_when_it_gives_up_a_change(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+/* The first attempt may have been executed. */
+static void counts_a_move_when_a_rule_refuses_a_repeated_change(void) {
+    start_node(0, "receipts=100 drop=2 denies=3");
+    CK_SESSION_HANDLE s = begin(1, NULL);
+    CHECK_RV(p11->C_DestroyObject(s, 1), CKR_DEVICE_MEMORY);
+    change(s, 2, 3);
+    CHECK(seen(0, CH_TYPE_HANDSHAKE) == 3 && last_sequence(0, CH_TYPE_HANDSHAKE) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void stays_with_its_node_when_a_rule_refuses_a_change(void) {
+    start_node(0, "receipts=100 denies=2");
+    CK_SESSION_HANDLE s = begin(1, NULL);
+    CHECK_RV(p11->C_DestroyObject(s, 1), CKR_DEVICE_MEMORY);
+    change(s, 2, 3);
+    CHECK(seen(0, CH_TYPE_HANDSHAKE) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void presents_more_receipts_than_fit_into_a_request(void) {
     pid_t first = start_node(0, "receipts=1");
     start_node(1, "receipts=1 uncommitted=10000");
@@ -368,6 +387,8 @@ const struct test receipts_tests[] = {
     {"passes_over_nodes_that_do_not_take_its_receipts", passes_over_nodes_that_do_not_take_its_receipts},
     {"keeps_its_receipts_through_an_outage", keeps_its_receipts_through_an_outage},
     {"counts_a_move_when_it_gives_up_a_change", counts_a_move_when_it_gives_up_a_change},
+    {"counts_a_move_when_a_rule_refuses_a_repeated_change", counts_a_move_when_a_rule_refuses_a_repeated_change},
+    {"stays_with_its_node_when_a_rule_refuses_a_change", stays_with_its_node_when_a_rule_refuses_a_change},
     {"presents_more_receipts_than_fit_into_a_request", presents_more_receipts_than_fit_into_a_request},
     {"keeps_its_progress_when_it_presents_many_sessions", keeps_its_progress_when_it_presents_many_sessions},
     {"asks_for_no_receipt_while_its_memory_is_full", asks_for_no_receipt_while_its_memory_is_full},

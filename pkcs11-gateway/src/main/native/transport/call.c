@@ -175,10 +175,12 @@ static void log_rule(const struct ch_attempt *attempt, unsigned node) {
 static enum verdict classify_reply(struct ch_attempt *attempt, unsigned node) {
     struct ch_call *call = attempt->call;
     if ((attempt->header.flags & CH_FLAG_RETRY) == 0) {
-        if ((attempt->header.flags & CH_FLAG_RULE) != 0) {
+        bool by_rule = (attempt->header.flags & CH_FLAG_RULE) != 0;
+        if (by_rule) {
             log_rule(attempt, node);
         }
-        attempt->may_miss_receipt &= attempt->header.code == CKR_DEVICE_ERROR;
+        /* A rule, such as a rate limit, refuses a repeated request without looking for the result of an earlier attempt. */
+        attempt->may_miss_receipt &= attempt->header.code == CKR_DEVICE_ERROR || (by_rule && attempt->follows_receipt);
         return ANSWERED;
     }
     call->reply.size = 0;
@@ -201,6 +203,7 @@ static enum ch_transfer transmit(struct ch_attempt *attempt) {
     struct ch_call *call = attempt->call;
     uint64_t now = ch_now();
     uint64_t end = attempt->effort == CH_LONG ? attempt->latest : attempt->deadline;
+    attempt->follows_receipt = attempt->may_miss_receipt;
     attempt->wants_receipt = ch_wants_receipt(attempt);
     if (attempt->wants_receipt) {
         attempt->may_miss_receipt = true;

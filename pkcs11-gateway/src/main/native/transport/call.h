@@ -50,6 +50,7 @@ struct ch_attempt {
     struct ch_reply_header header;
     bool wants_receipt;    /* the latest attempt carries CH_REQUEST_RECEIPT */
     bool may_miss_receipt; /* some attempt carried it, and no reply has told the result */
+    bool follows_receipt;  /* an attempt before the latest one carried it */
     unsigned long long receipt_route; /* of the latest attempt that carried it */
     unsigned probes;   /* successful probes of the node while this connection is silent */
     unsigned max_probes;       /* probes after which the request is resent on a new connection */
