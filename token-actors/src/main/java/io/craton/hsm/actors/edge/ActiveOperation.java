@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  */
 record ActiveOperation(Operation operation, Pace end, PartialOperation parts, List<KeyInUse> keys)
         implements AutoCloseable {
-    /** A key that the operation uses, and the grant that says whether it still may. */
-    record KeyInUse(ObjectHandle handle, ObjectResolver.Grant grant) {
+    /** A key that the operation uses, and a check of whether it still may. */
+    record KeyInUse(ObjectHandle handle, ObjectResolver.Resolved resolved) {
         boolean wasDropped() {
-            return !grant.object().isLive();
+            return !resolved.object().isLive();
         }
     }
 

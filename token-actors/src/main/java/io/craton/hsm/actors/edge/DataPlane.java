@@ -76,7 +76,7 @@ final class DataPlane {
                         session,
                         operation,
                         use,
-                        grant -> key(grant.object())
+                        resolved -> key(resolved.object())
                                 .flatMap(key ->
                                         dispatcher.onCallerThread(call, pace(operation, use), () -> work.apply(key)))));
     }
@@ -94,8 +94,8 @@ final class DataPlane {
         return metered(
                 operation,
                 use,
-                () -> withGrant(call, session, operation, use, grant -> {
-                    EdgeObject object = grant.object();
+                () -> withGrant(call, session, operation, use, resolved -> {
+                    EdgeObject object = resolved.object();
                     return object.needsPinPerUse()
                             ? loans.once(call, session, operation, use, object, input, inPlace)
                             : key(object).flatMap(inPlace);
@@ -118,21 +118,21 @@ final class DataPlane {
             SessionHandle session,
             Operation operation,
             OperationSpec use,
-            Function<ObjectResolver.Grant, Outcome<T>> work) {
+            Function<ObjectResolver.Resolved, Outcome<T>> work) {
         return access.withKey(
                 call,
                 session,
                 use.key(),
-                grant -> allowed(grant, operation, use)
-                        .flatMap(_ -> budget.spend(call, session.slot(), grant.object(), operation, use.mechanism()))
-                        .flatMap(_ -> work.apply(grant)));
+                resolved -> allowed(resolved, operation, use)
+                        .flatMap(_ -> budget.spend(call, session.slot(), resolved.object(), operation, use.mechanism()))
+                        .flatMap(_ -> work.apply(resolved)));
     }
 
-    private Outcome<Outcome.Unit> allowed(ObjectResolver.Grant grant, Operation operation, OperationSpec use) {
+    private Outcome<Outcome.Unit> allowed(ObjectResolver.Resolved resolved, Operation operation, OperationSpec use) {
         if (use.mechanism().does(operation) && !crypto.serves(use.mechanism(), operation)) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }
-        return ObjectRules.usable(grant.object().attributes(), operation, use.mechanism())
+        return ObjectRules.usable(resolved.object().attributes(), operation, use.mechanism())
                 .flatMap(_ -> ObjectRules.parametersFit(use.mechanism(), use.parameters()));
     }
 
@@ -180,14 +180,14 @@ final class DataPlane {
                 session.handle(),
                 operation,
                 use,
-                grant -> begin(call, session.handle(), operation, use, grant.object())
+                resolved -> begin(call, session.handle(), operation, use, resolved.object())
                         .flatMap(parts -> session.begin(
                                 number,
                                 new ActiveOperation(
                                         operation,
                                         pace(operation, use),
                                         parts,
-                                        List.of(new ActiveOperation.KeyInUse(use.key(), grant))))));
+                                        List.of(new ActiveOperation.KeyInUse(use.key(), resolved))))));
     }
 
     private Outcome<PartialOperation> begin(
@@ -249,8 +249,8 @@ final class DataPlane {
                 // Any other operation would reveal the value.
                 .filter(begun -> begun.operation() == Operation.DIGEST)
                 .map(begun -> access.openKey(call, session, key)
-                        .flatMap(grant ->
-                                digestKey(call, session, number, begun, new ActiveOperation.KeyInUse(key, grant))))
+                        .flatMap(resolved ->
+                                digestKey(call, session, number, begun, new ActiveOperation.KeyInUse(key, resolved))))
                 .orElseGet(() -> Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
     }
 
@@ -260,7 +260,7 @@ final class DataPlane {
             return Outcome.refused(Fault.DEVICE_MEMORY);
         }
         ActiveOperation next = begun.with(key);
-        EdgeObject object = key.grant().object();
+        EdgeObject object = key.resolved().object();
         return ObjectRules.digestible(object.attributes()).flatMap(_ -> {
             if (!session.replaceOperation(number, begun, next)) {
                 return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
@@ -316,11 +316,11 @@ final class DataPlane {
      * on this node meanwhile, returns OPERATION_NOT_INITIALIZED, and the client library restarts the operation.
      */
     private Outcome<Outcome.Unit> checkKeys(Call call, EdgeSession session, ActiveOperation.KeyInUse key) {
-        if (key.grant().isValid() && !isRestricted(call, session)) {
+        if (key.resolved().isValid() && !isRestricted(call, session)) {
             return Outcome.OK;
         }
         return access.openKey(call, session, key.handle())
-                .flatMap(_ -> key.grant().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
+                .flatMap(_ -> key.resolved().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
     }
 
     /** The grants may have changed since the operation began. */

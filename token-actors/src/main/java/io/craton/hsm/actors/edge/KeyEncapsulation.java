@@ -56,7 +56,8 @@ final class KeyEncapsulation {
                                 use,
                                 key -> crypto.encapsulate(key, use.mechanism(), use.parameters(), bytes)))
                         .flatMap(made -> factory.receive(call, session, with(attributes, made), made.secret())))
-                .flatMap(key -> access.open(call, session, key).map(grant -> new EncapsulatedKey(key, sent(grant))));
+                .flatMap(key ->
+                        access.open(call, session, key).map(resolved -> new EncapsulatedKey(key, sent(resolved))));
     }
 
     private static Attributes with(Attributes attributes, Encapsulation made) {
@@ -65,8 +66,8 @@ final class KeyEncapsulation {
                 .build();
     }
 
-    private static byte[] sent(ObjectResolver.Grant grant) {
-        return grant.object()
+    private static byte[] sent(ObjectResolver.Resolved resolved) {
+        return resolved.object()
                 .attributes()
                 .bytes(AttributeType.CIPHERTEXT)
                 .orElseThrow()

@@ -56,8 +56,8 @@ final class KeyLoans {
      */
     Outcome<Outcome.Unit> logIn(Call call, SessionHandle session, ObjectHandle key, long use, Secret pin) {
         boolean asks = key.isWellFormed()
-                && !(access.open(call, session, key) instanceof Outcome.Done<ObjectResolver.Grant>(var grant)
-                        && !grant.object().needsPinPerUse());
+                && !(access.open(call, session, key) instanceof Outcome.Done<ObjectResolver.Resolved>(var resolved)
+                        && !resolved.object().needsPinPerUse());
         if (call.access().denial().isPresent()) {
             return Outcome.refused(Fault.KEY_HANDLE_INVALID);
         }

@@ -121,7 +121,7 @@ final class KeyPairFactory {
     private Outcome<KeyPairHandles> placePublicKeyOf(
             Call call, SessionHandle session, ObjectHandle privateKey, Attributes publicKey) {
         return access.open(call, session, privateKey)
-                .map(grant -> ObjectRules.publicKeyOf(grant.object().attributes(), publicKey))
+                .map(resolved -> ObjectRules.publicKeyOf(resolved.object().attributes(), publicKey))
                 .flatMap(complete -> placement.place(call, session, List.of(new Draft(complete, Optional.empty()))))
                 .map(made -> new KeyPairHandles(made.getFirst(), privateKey));
     }

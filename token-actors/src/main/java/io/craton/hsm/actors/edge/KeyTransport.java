@@ -48,10 +48,10 @@ final class KeyTransport {
     }
 
     Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectHandle key) {
-        return access.withKey(call, session, key, grant -> wrap(call, session, use, grant));
+        return access.withKey(call, session, key, resolved -> wrap(call, session, use, resolved));
     }
 
-    private Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectResolver.Grant key) {
+    private Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectResolver.Resolved key) {
         Attributes leaving = key.object().attributes();
         return renamed(access.open(call, session, use.key()), KeyTransport::ofWrappingKey)
                 .map(wrappingKey -> wrappingKey.object().attributes())
@@ -71,7 +71,7 @@ final class KeyTransport {
                                 KeyTransport::ofWrappingKey)));
     }
 
-    private Outcome<byte[]> wrap(UsableKey wrappingKey, OperationSpec use, ObjectResolver.Grant key) {
+    private Outcome<byte[]> wrap(UsableKey wrappingKey, OperationSpec use, ObjectResolver.Resolved key) {
         try (Secret value = key.object().material().orElseThrow()) {
             return crypto.wrap(wrappingKey, use.mechanism(), use.parameters(), value);
         }
@@ -110,8 +110,8 @@ final class KeyTransport {
     }
 
     /** The other keys that the parameters name. Each must allow the same derivation. */
-    private Outcome<List<ObjectResolver.Grant>> others(Call call, SessionHandle session, OperationSpec use) {
-        List<ObjectResolver.Grant> others = new ArrayList<>();
+    private Outcome<List<ObjectResolver.Resolved>> others(Call call, SessionHandle session, OperationSpec use) {
+        List<ObjectResolver.Resolved> others = new ArrayList<>();
         for (ObjectHandle handle : use.parameters().otherKeys()) {
             Outcome<Outcome.Unit> added = access.openKey(call, session, handle)
                     .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
@@ -133,11 +133,11 @@ final class KeyTransport {
             Call call,
             SessionHandle session,
             OperationSpec use,
-            ObjectResolver.Grant base,
-            List<ObjectResolver.Grant> others,
+            ObjectResolver.Resolved base,
+            List<ObjectResolver.Resolved> others,
             Template template) {
         List<Attributes> sources = Stream.concat(Stream.of(base), others.stream())
-                .map(grant -> grant.object().attributes())
+                .map(resolved -> resolved.object().attributes())
                 .toList();
         return ObjectRules.derived(use.mechanism(), base.object().attributes(), template)
                 .flatMap(attributes -> call.rules()
@@ -153,8 +153,8 @@ final class KeyTransport {
             Call call,
             SessionHandle session,
             OperationSpec use,
-            ObjectResolver.Grant base,
-            List<ObjectResolver.Grant> others,
+            ObjectResolver.Resolved base,
+            List<ObjectResolver.Resolved> others,
             Template template) {
         return ObjectRules.derivedData(base.object().attributes(), template)
                 .flatMap(attributes -> derived(call, session, use, others, template.attributes())
@@ -179,17 +179,21 @@ final class KeyTransport {
     }
 
     private Outcome<Secret> derived(
-            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Grant> others, Attributes wanted) {
+            Call call,
+            SessionHandle session,
+            OperationSpec use,
+            List<ObjectResolver.Resolved> others,
+            Attributes wanted) {
         return wantedBytes(wanted).flatMap(bytes -> derived(call, session, use, others, bytes));
     }
 
     /** If this node loses one of the other keys meanwhile, requests them again, like {@link ObjectResolver#withKey}. */
     private Outcome<Secret> derived(
-            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Grant> others, int bytes) {
-        List<ObjectResolver.Grant> present = others;
+            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
+        List<ObjectResolver.Resolved> present = others;
         while (true) {
             Outcome<Secret> derived = deriveOnce(call, session, use, present, bytes);
-            if (present.stream().allMatch(ObjectResolver.Grant::isValid)) {
+            if (present.stream().allMatch(ObjectResolver.Resolved::isValid)) {
                 return derived;
             }
             derived.map(value -> {
@@ -200,10 +204,10 @@ final class KeyTransport {
                 return Outcome.refused(Fault.DEVICE_ERROR);
             }
             switch (others(call, session, use)) {
-                case Outcome.Refused<List<ObjectResolver.Grant>>(Fault fault) -> {
+                case Outcome.Refused<List<ObjectResolver.Resolved>>(Fault fault) -> {
                     return Outcome.refused(fault);
                 }
-                case Outcome.Done<List<ObjectResolver.Grant>>(List<ObjectResolver.Grant> again) -> {
+                case Outcome.Done<List<ObjectResolver.Resolved>>(List<ObjectResolver.Resolved> again) -> {
                     if (!attributesOf(again).equals(attributesOf(others))) {
                         // The new key's permissions were based on the old attributes.
                         return Outcome.refused(Fault.KEY_HANDLE_INVALID);
@@ -214,12 +218,12 @@ final class KeyTransport {
         }
     }
 
-    private static List<Attributes> attributesOf(List<ObjectResolver.Grant> keys) {
+    private static List<Attributes> attributesOf(List<ObjectResolver.Resolved> keys) {
         return keys.stream().map(key -> key.object().attributes()).toList();
     }
 
     private Outcome<Secret> deriveOnce(
-            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Grant> others, int bytes) {
+            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
         List<Secret> values = others.stream()
                 .map(other -> other.object().material().orElseThrow())
                 .toList();

@@ -199,17 +199,17 @@ final class ObjectFactory {
 
     Outcome<ObjectHandle> copy(Call call, SessionHandle session, ObjectHandle source, Template changes) {
         return access.open(call, session, source)
-                .flatMap(grant -> registry.session(call, session)
+                .flatMap(resolved -> registry.session(call, session)
                         .flatMap(here -> access.grants()
-                                .checkCopy(call, here, grant.object().attributes()))
-                        .flatMap(_ -> ObjectRules.copied(grant.object().attributes(), changes))
+                                .checkCopy(call, here, resolved.object().attributes()))
+                        .flatMap(_ -> ObjectRules.copied(resolved.object().attributes(), changes))
                         .flatMap(attributes -> sessions.mayBecome(
-                                        call, session, grant.object().attributes(), attributes)
+                                        call, session, resolved.object().attributes(), attributes)
                                 .flatMap(_ -> checked(call, session, attributes)))
                         .flatMap(attributes -> placeOne(
                                 call,
                                 session,
-                                new Draft(attributes, grant.object().material()))));
+                                new Draft(attributes, resolved.object().material()))));
     }
 
     /** Marks a new key as created in approved mode, if it was. */
@@ -289,8 +289,8 @@ final class ObjectFactory {
     }
 
     /**
-     * Checks the grants, the key policy and trust rules. Also fails early for a token object in a read-only session and for a
-     * private object without a user login.
+     * Checks the grants, the key policy and trust rules. Also fails early for a token object in a read-only session and
+     * for a private object without a user login.
      */
     Outcome<Attributes> checked(Call call, SessionHandle handle, Attributes attributes) {
         return registry.session(call, handle).flatMap(session -> {

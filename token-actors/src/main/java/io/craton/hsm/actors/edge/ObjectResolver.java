@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObjectResolver {
     /** An object that a session may use, and a check of whether it still may. */
-    interface Grant {
+    interface Resolved {
         EdgeObject object();
 
         /** Whether a result computed with the object may be returned now. */
         boolean isValid();
     }
 
-    private record TokenGrant(EdgeObject object, EdgeToken token, EdgeSession session) implements Grant {
+    private record ResolvedTokenObject(EdgeObject object, EdgeToken token, EdgeSession session) implements Resolved {
         @Override
         public boolean isValid() {
             return token.mayUse(object, session.application());
@@ -37,7 +37,7 @@ final class ObjectResolver {
     }
 
     /** Without a majority, this node would not learn that an operator has closed the session. */
-    private record SessionGrant(EdgeObject object, EdgeSession owner, TokenClient tokens) implements Grant {
+    private record ResolvedSessionObject(EdgeObject object, EdgeSession owner, TokenClient tokens) implements Resolved {
         @Override
         public boolean isValid() {
             return object.isLive() && owner.isOpen() && !isDenied();
@@ -50,7 +50,7 @@ final class ObjectResolver {
     }
 
     /** An object from the local replica, used while there is no majority. */
-    private record ReplicaGrant(EdgeObject object, ReplicaObjects replica, SlotId slot) implements Grant {
+    private record ResolvedReplicaObject(EdgeObject object, ReplicaObjects replica, SlotId slot) implements Resolved {
         @Override
         public boolean isValid() {
             return object.isLive() && replica.mayAnswer(slot);
@@ -58,7 +58,7 @@ final class ObjectResolver {
     }
 
     /** Built-in objects are always valid. */
-    private record BuiltInGrant(EdgeObject object) implements Grant {
+    private record ResolvedBuiltInObject(EdgeObject object) implements Resolved {
         @Override
         public boolean isValid() {
             return true;
@@ -98,33 +98,34 @@ final class ObjectResolver {
     }
 
     private Outcome<Attributes> attributesOf(Call call, EdgeSession session, ObjectHandle handle) {
-        return tokenObject(call, session, handle).map(grant -> grant.object().attributes());
+        return tokenObject(call, session, handle)
+                .map(resolved -> resolved.object().attributes());
     }
 
     /** The object {@code handle}, as {@code session} may see it. Refused: SESSION_HANDLE_INVALID, OBJECT_HANDLE_INVALID. */
-    Outcome<Grant> open(Call call, SessionHandle session, ObjectHandle handle) {
+    Outcome<Resolved> open(Call call, SessionHandle session, ObjectHandle handle) {
         return switch (registry.session(call, session)) {
             case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
             case Outcome.Done<EdgeSession>(EdgeSession here) -> open(call, here, handle);
         };
     }
 
-    Outcome<Grant> open(Call call, EdgeSession session, ObjectHandle handle) {
+    Outcome<Resolved> open(Call call, EdgeSession session, ObjectHandle handle) {
         if (!handle.isWellFormed()) {
             return Outcome.refused(Fault.OBJECT_HANDLE_INVALID);
         }
         if (handle.isBuiltIn()) {
             return builtIn.object(handle)
-                    .<Outcome<Grant>>map(object -> Outcome.done(new BuiltInGrant(object)))
+                    .<Outcome<Resolved>>map(object -> Outcome.done(new ResolvedBuiltInObject(object)))
                     .orElseGet(() -> Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
         }
-        Outcome<Grant> opened =
+        Outcome<Resolved> opened =
                 handle.isSessionObject() ? sessionObject(call, session, handle) : tokenObject(call, session, handle);
-        if (opened instanceof Outcome.Done<Grant>(Grant grant)) {
-            call.names().note(handle, grant.object().name());
+        if (opened instanceof Outcome.Done<Resolved>(Resolved resolved)) {
+            call.names().note(handle, resolved.object().name());
             if (!handle.isSessionObject()
                     && !call.access().policy().seesAllObjects(session.handle().slot())) {
-                return grants.isVisible(call, session, grant.object().attributes())
+                return grants.isVisible(call, session, resolved.object().attributes())
                         .flatMap(isVisible -> isVisible ? opened : hidden(call, session));
             }
         }
@@ -132,7 +133,7 @@ final class ObjectResolver {
     }
 
     /** An object that is not granted gets the same answer as one that does not exist. */
-    private Outcome<Grant> hidden(Call call, EdgeSession session) {
+    private Outcome<Resolved> hidden(Call call, EdgeSession session) {
         return tokens.isWithoutMajority(session.handle().slot())
                 ? Outcome.refused(Fault.NO_MAJORITY)
                 : call.access().deny(Denial.OBJECT_NOT_GRANTED, Fault.OBJECT_HANDLE_INVALID);
@@ -149,19 +150,19 @@ final class ObjectResolver {
      * Like {@link #open}, for a key that is about to be used. An unknown handle gives KEY_HANDLE_INVALID (PKCS#11 3.2,
      * section 5.1.6), and a key that approved mode or the grants do not allow gives KEY_FUNCTION_NOT_PERMITTED.
      */
-    Outcome<Grant> openKey(Call call, SessionHandle session, ObjectHandle handle) {
+    Outcome<Resolved> openKey(Call call, SessionHandle session, ObjectHandle handle) {
         return switch (registry.session(call, session)) {
             case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
             case Outcome.Done<EdgeSession>(EdgeSession here) -> openKey(call, here, handle);
         };
     }
 
-    Outcome<Grant> openKey(Call call, EdgeSession session, ObjectHandle handle) {
-        Outcome<Grant> opened = asKey(open(call, session, handle));
+    Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle) {
+        Outcome<Resolved> opened = asKey(open(call, session, handle));
         if (call.access().policy().isUnrestricted(session.handle().slot())) {
             return opened;
         }
-        return opened.flatMap(grant -> mayUse(call, session, handle, grant.object()))
+        return opened.flatMap(resolved -> mayUse(call, session, handle, resolved.object()))
                 .flatMap(may ->
                         may ? opened : call.access().deny(Denial.USE_NOT_GRANTED, Fault.KEY_FUNCTION_NOT_PERMITTED));
     }
@@ -170,15 +171,15 @@ final class ObjectResolver {
      * Applies {@code work} to a key. If the node loses the key meanwhile, for example because its lease expires, the
      * result is discarded and the key is requested again.
      */
-    <T> Outcome<T> withKey(Call call, SessionHandle session, ObjectHandle handle, Function<Grant, Outcome<T>> work) {
+    <T> Outcome<T> withKey(Call call, SessionHandle session, ObjectHandle handle, Function<Resolved, Outcome<T>> work) {
         while (true) {
             switch (openKey(call, session, handle)) {
-                case Outcome.Refused<Grant>(Fault fault) -> {
+                case Outcome.Refused<Resolved>(Fault fault) -> {
                     return Outcome.refused(fault);
                 }
-                case Outcome.Done<Grant>(Grant grant) -> {
-                    Outcome<T> result = work.apply(grant);
-                    if (grant.isValid()) {
+                case Outcome.Done<Resolved>(Resolved resolved) -> {
+                    Outcome<T> result = work.apply(resolved);
+                    if (resolved.isValid()) {
                         return result;
                     }
                 }
@@ -189,12 +190,12 @@ final class ObjectResolver {
         }
     }
 
-    private Outcome<Grant> asKey(Outcome<Grant> opened) {
+    private Outcome<Resolved> asKey(Outcome<Resolved> opened) {
         return switch (opened) {
-            case Outcome.Refused<Grant>(Fault fault) ->
+            case Outcome.Refused<Resolved>(Fault fault) ->
                 Outcome.refused(fault == Fault.OBJECT_HANDLE_INVALID ? Fault.KEY_HANDLE_INVALID : fault);
-            case Outcome.Done<Grant>(Grant grant) ->
-                mayUseValue(grant.object()) ? opened : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+            case Outcome.Done<Resolved>(Resolved resolved) ->
+                mayUseValue(resolved.object()) ? opened : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
         };
     }
 
@@ -203,13 +204,13 @@ final class ObjectResolver {
         return keys.has(object.attributes());
     }
 
-    private Outcome<Grant> tokenObject(Call call, EdgeSession session, ObjectHandle handle) {
+    private Outcome<Resolved> tokenObject(Call call, EdgeSession session, ObjectHandle handle) {
         EdgeToken token = session.token();
         boolean needsLease = !token.isLeased();
         while (true) {
             EdgeObject known = token.usable(handle, call.application());
             if (known != null) {
-                return Outcome.done(new TokenGrant(known, token, session));
+                return Outcome.done(new ResolvedTokenObject(known, token, session));
             }
             Fault fault = fetch(call, session, handle, needsLease);
             if (fault != null) {
@@ -246,24 +247,24 @@ final class ObjectResolver {
     }
 
     /** An object that is not in the replica may be private or new, so it is not reported as missing. */
-    private Outcome<Grant> replicaObject(Call call, SlotId slot, ObjectHandle handle) {
+    private Outcome<Resolved> replicaObject(Call call, SlotId slot, ObjectHandle handle) {
         return replica.of(call, slot).flatMap(objects -> {
             EdgeObject object = objects.get(handle);
             return object == null
                     ? Outcome.refused(Fault.NO_MAJORITY)
-                    : Outcome.done(new ReplicaGrant(object, replica, slot));
+                    : Outcome.done(new ResolvedReplicaObject(object, replica, slot));
         });
     }
 
     /** Tries one copy of the owner after another. {@link SessionRegistry#awaitCommit} ends this at the deadline. */
-    private Outcome<Grant> sessionObject(Call call, EdgeSession session, ObjectHandle handle) {
+    private Outcome<Resolved> sessionObject(Call call, EdgeSession session, ObjectHandle handle) {
         while (true) {
             switch (readyOwner(call, session, handle)) {
                 case Outcome.Refused<EdgeSession>(Fault fault) -> {
                     return Outcome.refused(fault);
                 }
                 case Outcome.Done<EdgeSession>(EdgeSession owner) -> {
-                    Optional<Outcome<Grant>> answer = certainObject(call, owner, handle);
+                    Optional<Outcome<Resolved>> answer = certainObject(call, owner, handle);
                     if (answer.isPresent()) {
                         return answer.get();
                     }
@@ -285,7 +286,7 @@ final class ObjectResolver {
     }
 
     /** An answer must not show a change that a crash can still undo. Empty if the copy stops before the commit. */
-    private Optional<Outcome<Grant>> certainObject(Call call, EdgeSession owner, ObjectHandle handle) {
+    private Optional<Outcome<Resolved>> certainObject(Call call, EdgeSession owner, ObjectHandle handle) {
         Optional<EdgeObject> object = owner.object(handle);
         if (!owner.changes().isInDoubt(handle, call)) {
             return Optional.of(ownedObject(call, owner, object));
@@ -294,7 +295,7 @@ final class ObjectResolver {
                 .map(committed -> committed.flatMap(_ -> ownedObject(call, owner, object)));
     }
 
-    private Outcome<Grant> ownedObject(Call call, EdgeSession owner, Optional<EdgeObject> object) {
+    private Outcome<Resolved> ownedObject(Call call, EdgeSession owner, Optional<EdgeObject> object) {
         if (object.isEmpty()) {
             return Outcome.refused(owner.isBehind(call) ? Fault.NO_MAJORITY : Fault.OBJECT_HANDLE_INVALID);
         }
@@ -307,7 +308,7 @@ final class ObjectResolver {
                 return Outcome.refused(Fault.OBJECT_HANDLE_INVALID);
             }
         }
-        SessionGrant grant = new SessionGrant(object.get(), owner, tokens);
-        return grant.isDenied() ? Outcome.refused(Fault.NO_MAJORITY) : Outcome.done(grant);
+        ResolvedSessionObject resolved = new ResolvedSessionObject(object.get(), owner, tokens);
+        return resolved.isDenied() ? Outcome.refused(Fault.NO_MAJORITY) : Outcome.done(resolved);
     }
 }

@@ -55,15 +55,16 @@ final class ObjectService {
     }
 
     Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
-        return access.open(call, session, handle).map(grant -> grant.object().attributes());
+        return access.open(call, session, handle)
+                .map(resolved -> resolved.object().attributes());
     }
 
     Outcome<List<AttributeAnswer>> attributes(
             Call call, SessionHandle session, ObjectHandle handle, List<AttributeType> types) {
         return registry.session(call, session)
                 .flatMap(here -> access.open(call, here, handle)
-                        .flatMap(grant -> access.mayUse(call, here, handle, grant.object())
-                                .flatMap(mayUse -> answers(grant.object(), types, mayUse))));
+                        .flatMap(resolved -> access.mayUse(call, here, handle, resolved.object())
+                                .flatMap(mayUse -> answers(resolved.object(), types, mayUse))));
     }
 
     /** @param mayUse whether the grants allow reading key material and the value of a data object */
@@ -145,7 +146,7 @@ final class ObjectService {
                                     new TokenCommand.DestroyObject(sessions.cause(call), session, handle))));
         }
         Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
-                .flatMap(grant -> ObjectRules.destroyable(grant.object().attributes()));
+                .flatMap(resolved -> ObjectRules.destroyable(resolved.object().attributes()));
         boolean perhapsDestroyed =
                 handle.isWellFormed() && allowed.equals(Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
         if (!allowed.isDone() && !perhapsDestroyed) {
@@ -167,7 +168,7 @@ final class ObjectService {
     Outcome<Outcome.Unit> change(Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
         if (handle.isBuiltIn()) {
             return access.open(call, session, handle)
-                    .flatMap(grant -> ObjectRules.changed(grant.object().attributes(), changes))
+                    .flatMap(resolved -> ObjectRules.changed(resolved.object().attributes(), changes))
                     .map(_ -> Outcome.Unit.UNIT);
         }
         if (isRestricted(call, session, handle)) {
@@ -184,7 +185,7 @@ final class ObjectService {
             return changeOnToken(call, session, handle, changes);
         }
         return access.open(call, session, handle)
-                .flatMap(grant -> changed(call, session, grant.object().attributes(), changes))
+                .flatMap(resolved -> changed(call, session, resolved.object().attributes(), changes))
                 .flatMap(next -> registry.owner(call, session.slot(), handle)
                         .flatMap(owner -> inOwner(
                                 call,
@@ -200,9 +201,9 @@ final class ObjectService {
     }
 
     /**
-     * Changes a token object for an application with grants. The change of a missing object is not passed to the leader,
-     * because a concurrent login or creation could make the object appear there unchecked. The leader is only asked
-     * whether an earlier attempt of the request has succeeded.
+     * Changes a token object for an application with grants. The change of a missing object is not passed to the
+     * leader, because a concurrent login or creation could make the object appear there unchecked. The leader is only
+     * asked whether an earlier attempt of the request has succeeded.
      */
     private Outcome<Outcome.Unit> withGranted(
             Call call, SessionHandle session, ObjectHandle handle, Function<Attributes, Outcome<Outcome.Unit>> change) {

@@ -59,7 +59,7 @@ final class TlsKeyDerivation {
                         .map(master -> new TlsKeys(List.of(master), version(premaster))));
     }
 
-    private static byte[] version(ObjectResolver.Grant premaster) {
+    private static byte[] version(ObjectResolver.Resolved premaster) {
         try (Secret value = premaster.object().material().orElseThrow()) {
             return value.withBytes(bytes -> Arrays.copyOf(bytes, VERSION_BYTES));
         }
