@@ -1,81 +1,48 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.core.admin.Permission
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.core.audit.Printable
 @import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
+@import io.craton.hsm.ops.console.Listing
 @import io.craton.hsm.ops.console.Query
+@import java.util.List
 @import java.util.Map
 @param Frame frame
-@param JsonNode slots
+@param List<String> tokens
 @param String slot
-@param JsonNode applications
-@param JsonNode sessions
-!{boolean may = frame.may(Permission.OPERATE_NODES);}
-@template.layout(frame = frame, content = @`
-<nav class="tabs" aria-label="Tokens">
-  @for(JsonNode each : slots)
-    @if(each.path("slot").asText().equals(slot))
-      <a href="/sessions?slot=${each.path("slot").asText()}" aria-current="true">${each.path("token").path("label").asText("Slot " + each.path("slot").asText())}</a>
-    @else
-      <a href="/sessions?slot=${each.path("slot").asText()}">${each.path("token").path("label").asText("Slot " + each.path("slot").asText())}</a>
-    @endif
-  @endfor
-</nav>
-<section aria-labelledby="applications">
-  <h2 id="applications">Applications</h2>
-  @if(applications.path("applications").isEmpty())
-    <div class="empty"><h3>No application uses this token</h3><p>An application appears here when it opens a session.</p></div>
-  @else
-    <table class="stack">
-      <thead><tr><th scope="col">Application</th><th scope="col">Login</th><th scope="col">Connected to</th><th scope="col" class="num">Sessions</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-      <tbody>
-        @for(JsonNode application : applications.path("applications"))
-          <tr>
-            <th scope="row"><code title="${application.path("application").asText()}">${Format.shortened(application.path("application").asText())}</code></th>
-            <td data-label="Login">${Format.words(application.path("login").asText("not logged in"))}</td>
-            <td data-label="Connected to">${application.path("nodes").isEmpty() ? "not connected" : Format.joined(application.path("nodes"))}</td>
-            <td class="num" data-label="Sessions">${application.path("sessions").asText()}</td>
-            <td class="do">
-              @if(may)
-                @template.ask(frame = frame, action = "/slots/" + slot + "/applications/" + application.path("application").asText() + "/evict", label = "Evict", about = Format.shortened(application.path("application").asText()), question = "The application's sessions are closed on all nodes and it is logged out. It can connect again.", fields = Map.of())
-              @endif
-            </td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
-    @if(applications.hasNonNull("next"))
-      <p class="muted">Only the first 200 applications are shown. Use the command line to list all of them.</p>
-    @endif
+@param boolean truncated
+@param Listing<JsonNode> processes
+@template.layout(frame = frame, lead = "The processes that have sessions with a token.", content = @`
+@template.ui.tabs(label = "Tokens", tabs = tokens, current = "/sessions?slot=" + slot)
+@if(processes.rows().isEmpty())
+  @template.ui.empty(title = "No application uses this token", text = "An application appears here when it opens a session.")
+@else
+  <table class="stack">
+    <thead><tr>@template.ui.th(list = processes, column = "name", label = "Application")<th scope="col">From</th><th scope="col">Login</th><th scope="col">Connected to</th><th scope="col">Sessions</th><th scope="col" class="wide-only">Process</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+    <tbody>
+      @for(JsonNode process : processes.rows())
+        !{String id = process.path("application").asText();}
+        !{String name = Printable.of(process.path("name").asText("unknown"));}
+        !{int sessions = process.path("sessions").asInt();}
+        <tr>
+          <th scope="row"><bdi>${name}</bdi></th>
+          <td data-label="From">${Printable.of(process.path("source").asText("unknown"))}</td>
+          <td data-label="Login">${Format.words(process.path("login").asText("not logged in"))}</td>
+          <td data-label="Connected to">${process.path("nodes").isEmpty() ? "not connected" : Format.joined(process.path("nodes"))}</td>
+          <td data-label="Sessions"><a href="${Query.with("/sessions", Map.of("slot", slot), "process", id)}">${sessions} open<span class="unseen"> of ${name}</span></a></td>
+          <td data-label="Process" class="wide-only">@template.ui.code(value = id, what = "process ID", shown = "…" + id.substring(Math.max(0, id.length() - 8)))</td>
+          <td class="do">
+            @if(frame.may(AdminOperation.APPLICATION_EVICT))
+              @template.ui.confirm(frame = frame, label = "Evict", about = name, action = "/slots/" + slot + "/applications/" + id + "/evict", loss = "This closes " + (sessions == 1 ? "the session" : "all " + sessions + " sessions") + " of this process, destroys its session objects and logs it out. It can connect again unless you revoke the application.", cli = "craton-admin session evict --slot " + slot + " " + id)
+            @endif
+          </td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(list = processes)
+  @if(truncated)
+    <p class="muted">Only the first 1 000 processes are shown. The command line lists all of them.</p>
   @endif
-</section>
-<section aria-labelledby="sessions">
-  <h2 id="sessions">Sessions</h2>
-  @if(sessions.path("sessions").isEmpty())
-    <p class="fine">No open sessions.</p>
-  @else
-    <table class="stack">
-      <thead><tr><th scope="col">Session</th><th scope="col">Application</th><th scope="col">Access</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-      <tbody>
-        @for(JsonNode session : sessions.path("sessions"))
-          <tr>
-            <th scope="row"><code>${session.path("session").asText()}</code></th>
-            <td data-label="Application"><code title="${session.path("application").asText()}">${Format.shortened(session.path("application").asText())}</code></td>
-            <td data-label="Access">${session.path("readWrite").asBoolean() ? "read-write" : "read-only"}</td>
-            <td class="do">
-              @if(may)
-                <form method="post" action="/slots/${slot}/sessions/${session.path("session").asText()}/close">
-                  <input type="hidden" name="form-token" value="${frame.formToken()}">
-                  <button type="submit" class="quiet">Close<span class="unseen"> ${session.path("session").asText()}</span></button>
-                </form>
-              @endif
-            </td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
-    @if(sessions.hasNonNull("next"))
-      <p><a class="button quiet" href="${Query.of("/sessions", Map.of("slot", slot), sessions.path("next").asText())}">Next page</a></p>
-    @endif
-  @endif
-</section>
+@endif
 `)

@@ -86,7 +86,8 @@ public final class AllowList {
                 local.stream().filter(entry -> matches(entry.credential(), user)), "user " + user.name(), SlotSet.ALL);
         return named.or(() -> wildcard(new Credential.AnyLocalUser())
                         .filter(_ -> client.isOwnUser())
-                        .map(it -> admission(new Peer.LocalUser(user.uid(), it.generation()), it, SlotSet.ALL)))
+                        .map(it -> admission(
+                                new Peer.LocalUser(user.uid(), it.generation(), user.name()), it, SlotSet.ALL)))
                 .orElse(UNKNOWN);
     }
 

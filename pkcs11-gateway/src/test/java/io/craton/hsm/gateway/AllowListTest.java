@@ -30,7 +30,7 @@ class AllowListTest {
     @Test
     void anImportKeepsThePeersAndSlotsOfTheFile() {
         Registered open = Registered.imported(ANY);
-        assertThat(admission(open, ALICE).peer()).isEqualTo(new Peer.LocalUser(4711));
+        assertThat(admission(open, ALICE).peer()).isEqualTo(new Peer.LocalUser(4711, 0, "alice"));
         assertThat(admission(open, ALICE).policy()).isEqualTo(AccessPolicy.UNRESTRICTED);
         assertThat(admission(open, WEB).peer()).isEqualTo(new Peer.Named("web", "192.0.2.1"));
         assertThat(admission(open, WEB).issued()).isEqualTo(FIRST);

@@ -13,10 +13,7 @@ public sealed interface Peer {
     /** The name and origin of this peer, for operators. A local user without an application is named after the user. */
     default Caller caller() {
         return switch (this) {
-            case LocalUser(int uid, long _) -> {
-                String user = "user " + Integer.toUnsignedString(uid);
-                yield Caller.application(user, user);
-            }
+            case LocalUser user -> Caller.application("user " + user.name(), "user " + user.name());
             case Named(String name, String origin, long _) -> Caller.application(name, origin);
             case Operator(String name) -> Caller.operator(name);
         };
@@ -33,7 +30,7 @@ public sealed interface Peer {
      */
     default byte[] identity() {
         return switch (this) {
-            case LocalUser(int uid, long generation) ->
+            case LocalUser(int uid, long generation, String _) ->
                 generation == 0
                         ? ByteBuffer.allocate(Integer.BYTES).putInt(uid).array()
                         : utf8("user:" + generation + ":" + uid);
@@ -52,7 +49,12 @@ public sealed interface Peer {
      *
      * @param generation as for {@link Named}, of the entry that admits any local user
      */
-    record LocalUser(int uid, long generation) implements Peer {
+    record LocalUser(int uid, long generation, String name) implements Peer {
+        /** A user without a name. */
+        public LocalUser(int uid, long generation) {
+            this(uid, generation, Integer.toUnsignedString(uid));
+        }
+
         public LocalUser(int uid) {
             this(uid, 0);
         }

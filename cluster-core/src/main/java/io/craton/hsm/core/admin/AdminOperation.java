@@ -403,6 +403,14 @@ public enum AdminOperation {
             "/api/v1/audit/records",
             READ_AUDIT,
             "Search the audit log of this node, newest records first"),
+    AUDIT_SEARCH_CLUSTER(
+            "audit.search-cluster",
+            GET,
+            "/api/v1/audit/cluster-records",
+            READ_AUDIT,
+            "Search the audit logs of all nodes, newest records first"),
+    AUDIT_KEY_USAGE(
+            "audit.key-usage", GET, "/api/v1/audit/key-usage", READ_AUDIT, "Show who used a key, from the audit logs"),
     AUDIT_FOLLOW(
             "audit.follow",
             GET,
@@ -410,7 +418,7 @@ public enum AdminOperation {
             READ_AUDIT,
             "Follow the audit log of this node (gRPC only)"),
     AUDIT_LIST_FILES(
-            "audit.list-files", GET, "/api/v1/audit/files", VERIFY_AUDIT, "List the audit log files of this node"),
+            "audit.list-files", GET, "/api/v1/audit/files", VERIFY_AUDIT, "List the audit log files of a node"),
     AUDIT_READ_FILE(
             "audit.read-file", GET, "/api/v1/audit/files/{file}", VERIFY_AUDIT, "Read part of an audit log file"),
     AUDIT_CONFIRM_EXPORT(

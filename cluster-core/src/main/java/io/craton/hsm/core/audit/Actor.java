@@ -4,8 +4,8 @@ import io.craton.hsm.core.id.ApplicationId;
 
 /** The initiator of an audited operation. */
 public sealed interface Actor {
-    /** A process that uses the module. The record of its admission to the cluster names the user that it runs as. */
-    record Application(ApplicationId id) implements Actor {}
+    /** A process that uses the module. */
+    record Application(ApplicationId id, Caller caller) implements Actor {}
 
     /**
      * A user of the administration API, the console or JMX.

@@ -16,7 +16,10 @@ public record AuditEntry(Instant time, Actor actor, Act act, String result, Stri
         json.put("time", time.truncatedTo(ChronoUnit.MICROS).toString());
         JsonText who = json.object("actor");
         switch (actor) {
-            case Actor.Application(var id) -> who.put("application", id.toString());
+            case Actor.Application(var id, Caller caller) ->
+                who.put("application", id.toString())
+                        .putUnlessEmpty("name", caller.name())
+                        .putUnlessEmpty("source", caller.source());
             case Actor.Person(String operator, String source) ->
                 who.put("operator", operator).put("source", source);
             case Actor.Itself _ -> who.put("node", true);

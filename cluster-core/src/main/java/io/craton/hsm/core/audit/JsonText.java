@@ -25,6 +25,10 @@ final class JsonText {
         return this;
     }
 
+    JsonText putUnlessEmpty(String name, String value) {
+        return value.isEmpty() ? this : put(name, value);
+    }
+
     JsonText put(String name, long value) {
         name(name);
         text.append(value);
@@ -87,7 +91,7 @@ final class JsonText {
             }
             if (each == '"' || each == '\\') {
                 text.append('\\').append(each);
-            } else if (each < ' ' || Character.isSurrogate(each) && !isPaired(value, i)) {
+            } else if (Printable.isHidden(each) || Character.isSurrogate(each) && !isPaired(value, i)) {
                 text.append("\\u").append(HexFormat.of().toHexDigits(each));
             } else {
                 text.append(each);

@@ -46,6 +46,8 @@ public enum Feature {
     SHARED_ALERTS(5),
     /** Roles, sign-in providers, session limits and approval rules are replicated, and sessions record groups. */
     OPERATOR_SETTINGS(5),
+    /** Nodes ask each other for audit records and for the names of connected processes. */
+    NODE_QUESTIONS(5),
     /** Nodes cache the results of searches. An older leader would change objects without invalidating them. */
     CACHED_SEARCHES(5),
     /** Tokens record who created their objects, and how their keys are used. */

@@ -18,7 +18,7 @@ class AuditChainTest {
     private static AuditEntry sign(String mechanism) {
         return new AuditEntry(
                 TIME,
-                new Actor.Application(new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]))),
+                new Actor.Application(new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])), Caller.NODE),
                 Act.of("Sign", Act.detail("mechanism", mechanism), Act.detail("slot", 3)),
                 AuditEntry.SUCCESS,
                 "7");

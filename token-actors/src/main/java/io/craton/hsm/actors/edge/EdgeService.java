@@ -290,7 +290,7 @@ final class EdgeService implements HsmService {
     @Override
     public boolean isGenuine(ApplicationTicket ticket, Peer peer) {
         return wasIssuedTo(peer, ticket)
-                || (peer instanceof Peer.LocalUser(int _, long generation)
+                || (peer instanceof Peer.LocalUser(int _, long generation, String _)
                         && wasIssuedTo(new Peer.LocalUser(0, generation), ticket));
     }
 

@@ -182,6 +182,8 @@ final class ObjectService {
                             .flatMap(_ -> changeOnToken(call, session, handle, changes)));
         }
         if (!handle.isSessionObject()) {
+            // Only notes the object's present name for the audit log. The leader decides, also about a retry.
+            var _ = access.open(call, session, handle);
             return changeOnToken(call, session, handle, changes);
         }
         return access.open(call, session, handle)

@@ -12,6 +12,7 @@ import io.craton.hsm.actors.admin.NewNode;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.OperationUse;
+import io.craton.hsm.actors.admin.QuestionActor;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.actors.admin.TokenDetails;
@@ -240,6 +241,8 @@ public final class MessageRegistry {
             new Entry(473, MembersAnswer.class),
             new Entry(474, MembersAnswer.Kind.class),
             new Entry(475, NodeDescription.FormerKeys.class),
+            new Entry(480, QuestionActor.Question.class),
+            new Entry(481, QuestionActor.Answer.class),
             new Entry(490, OperationUse.class));
 
     /** 500 to 599: cluster-wide states. */

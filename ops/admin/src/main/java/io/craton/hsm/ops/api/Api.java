@@ -53,6 +53,7 @@ public final class Api {
                         new NodeResource(node, cluster).routes(),
                         new BackupResource(node).routes(),
                         new AuditResource(node).routes(),
+                        new AuditQueryResource(node).routes(),
                         new MembersResource(node).routes(),
                         new SelfTestResource(node).routes(),
                         new MechanismResource(node).routes(),

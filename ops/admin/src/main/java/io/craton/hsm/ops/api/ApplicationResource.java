@@ -3,21 +3,27 @@ package io.craton.hsm.ops.api;
 import static io.craton.hsm.ops.api.SlotResource.inSlot;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.actors.HsmService;
+import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.Page;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.api.Route.Done;
+import io.craton.hsm.ops.api.ProcessEviction.Evicted;
 import io.craton.hsm.ops.api.Route.Nothing;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Applications that use a token, and their sessions. */
@@ -35,17 +41,32 @@ final class ApplicationResource {
             List<Application> applications, @Nullable String next) {}
 
     /**
+     * @param application the ID of the process
+     * @param name the name of its application or operator; absent if no answering node knows it
+     * @param source its address or local user; absent if no answering node knows it
      * @param login {@code user} or {@code security-officer}; absent if the application is not logged in
      * @param nodes the nodes that it is connected to
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Application(
-            String application, @Nullable String login, List<String> nodes, int sessions, int readWriteSessions) {}
+            String application,
+            @Nullable String name,
+            @Nullable String source,
+            @Nullable String login,
+            List<String> nodes,
+            int sessions,
+            int readWriteSessions) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Sessions(List<Session> sessions, @Nullable String next) {}
 
-    record Session(String session, String application, boolean readWrite) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Session(
+            String session,
+            String application,
+            @Nullable String name,
+            @Nullable String source,
+            boolean readWrite) {}
 
     private final NodeAccess access;
 
@@ -63,29 +84,74 @@ final class ApplicationResource {
                 new Route<>(
                                 AdminOperation.APPLICATION_EVICT,
                                 Nothing.class,
-                                Done.class,
-                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> evict(hsm, slot, call))))
-                        .describedBy(call -> TokenWords.describe(
-                                access,
+                                Evicted.class,
+                                call -> eviction(call, eviction -> ServingNode.hsm(access, eviction::evict)))
+                        .describedBy(call -> eviction(
                                 call,
-                                token -> "Close all sessions of process "
-                                        + ChangeSummary.quote(call.parameter("application")) + " with " + token.name()
-                                        + " and log it out")),
+                                eviction -> TokenWords.describe(
+                                        access,
+                                        call,
+                                        token -> "Close all sessions of " + eviction.target() + " with " + token.name()
+                                                + " and log it out"))),
                 new Route<>(
                         AdminOperation.SESSION_LIST,
                         SessionPageRequest.class,
                         Sessions.class,
                         call -> inSlot(call, slot -> ServingNode.admin(access, admin -> sessions(admin, slot, call)))),
-                new Route<>(
-                                AdminOperation.SESSION_CLOSE,
-                                Nothing.class,
-                                Done.class,
-                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> close(hsm, slot, call))))
-                        .describedBy(call -> TokenWords.describe(
-                                access,
-                                call,
-                                token -> "Close session " + ChangeSummary.quote(call.parameter("session")) + " of "
-                                        + token.name() + ": destroys its session objects")));
+                new Route<>(AdminOperation.SESSION_CLOSE, Nothing.class, Evicted.class, this::close)
+                        .describedBy(this::describeClosing));
+    }
+
+    /** The names of those processes that an answering node knows. Blocks. */
+    static Map<ApplicationId, Caller> names(NodeAccess access, List<ApplicationId> processes) {
+        Map<ApplicationId, Caller> names =
+                new HashMap<>(access.audit().cluster().names(processes));
+        if (!names.keySet().containsAll(processes)) {
+            // The only node that saw a process may have failed. The ID still shows a registered application.
+            Map<OwnerId, Caller> owners = access.applications().stream()
+                    .flatMap(service -> service.current().applications().stream())
+                    .map(it -> new Peer.Named(it.name(), "", it.generation()))
+                    .collect(Collectors.toMap(Peer::owner, Peer::caller, (first, _) -> first));
+            processes.forEach(process -> names.computeIfAbsent(process, _ -> owners.get(process.owner())));
+        }
+        return names;
+    }
+
+    private static @Nullable String part(@Nullable Caller caller, Function<Caller, String> part) {
+        return Optional.ofNullable(caller)
+                .map(part)
+                .filter(text -> !text.isEmpty())
+                .orElse(null);
+    }
+
+    private <R> RouteResult<R> eviction(ApiCall<Nothing> call, Function<ProcessEviction, RouteResult<R>> next) {
+        return inSlot(
+                call,
+                slot -> ServingNode.admin(access, admin -> next.apply(new ProcessEviction(access, admin, slot, call))));
+    }
+
+    private <R> RouteResult<R> ofSession(
+            ApiCall<Nothing> call, BiFunction<ProcessEviction, SessionHandle, RouteResult<R>> next) {
+        return inSlot(
+                call,
+                slot -> Parameters.session(call.parameter("session"))
+                        .filter(handle -> handle.slot().equals(slot))
+                        .map(session -> eviction(call, eviction -> next.apply(eviction, session)))
+                        .orElseGet(() -> Parameters.noSuch("session")));
+    }
+
+    private RouteResult<Evicted> close(ApiCall<Nothing> call) {
+        return ofSession(call, (eviction, session) -> ServingNode.hsm(access, hsm -> eviction.close(hsm, session)));
+    }
+
+    private RouteResult<ChangeSummary> describeClosing(ApiCall<Nothing> call) {
+        return ofSession(
+                call,
+                (eviction, session) -> TokenWords.describe(
+                        access,
+                        call,
+                        token -> "Close session " + ChangeSummary.quote(call.parameter("session"))
+                                + eviction.owner(session) + " of " + token.name() + ": destroys its session objects"));
     }
 
     static @Nullable String label(Optional<Role> login) {
@@ -96,7 +162,7 @@ final class ApplicationResource {
                 .orElse(null);
     }
 
-    private static RouteResult<Applications> list(AdminService admin, SlotId slot, ApiCall<PageRequest> call) {
+    private RouteResult<Applications> list(AdminService admin, SlotId slot, ApiCall<PageRequest> call) {
         Optional<Optional<ApplicationId>> after = Cursor.position(
                 call.request().cursor(),
                 Optional.empty(),
@@ -106,15 +172,19 @@ final class ApplicationResource {
             return Cursor.refused();
         }
         return RouteResult.of(
-                admin.applications(slot, after.get(), limit.get(), call.deadlineNanos()),
-                ApplicationResource::applications);
+                admin.applications(slot, after.get(), limit.get(), call.deadlineNanos()), this::applications);
     }
 
-    private static Applications applications(Page<ApplicationView> page) {
+    private Applications applications(Page<ApplicationView> page) {
+        Map<ApplicationId, Caller> names = names(
+                access,
+                page.entries().stream().map(ApplicationView::application).toList());
         return new Applications(
                 page.entries().stream()
                         .map(it -> new Application(
                                 it.application().toString(),
+                                part(names.get(it.application()), Caller::name),
+                                part(names.get(it.application()), Caller::source),
                                 label(it.login()),
                                 it.nodes(),
                                 it.sessions(),
@@ -125,23 +195,7 @@ final class ApplicationResource {
                         : Cursor.of(page.entries().getLast().application().toString()));
     }
 
-    private RouteResult<Done> evict(HsmService hsm, SlotId slot, ApiCall<Nothing> call) {
-        Optional<ApplicationId> application = Parameters.application(call.parameter("application"));
-        if (application.isEmpty()) {
-            return Parameters.noSuch("application");
-        }
-        return ServingNode.admin(
-                access,
-                admin -> RouteResult.of(
-                        admin.evictApplication(
-                                slot,
-                                application.get(),
-                                new OperatorApplication(hsm, call.caller().id()).request(),
-                                call.deadlineNanos()),
-                        _ -> Done.DONE));
-    }
-
-    private static RouteResult<Sessions> sessions(AdminService admin, SlotId slot, ApiCall<SessionPageRequest> call) {
+    private RouteResult<Sessions> sessions(AdminService admin, SlotId slot, ApiCall<SessionPageRequest> call) {
         Optional<SessionHandle> after = Cursor.position(
                 call.request().cursor(),
                 new SessionHandle(0),
@@ -157,36 +211,25 @@ final class ApplicationResource {
                 return Parameters.noSuch("application");
             }
         }
-        Outcome<Page<SessionEntry>> found =
-                admin.sessions(slot, application, after.get(), limit.get(), call.deadlineNanos());
         return RouteResult.of(
-                found,
-                page -> new Sessions(
-                        page.entries().stream()
-                                .map(it -> new Session(
-                                        Long.toUnsignedString(it.session().value()),
-                                        it.application().toString(),
-                                        it.readWrite()))
-                                .toList(),
-                        page.isLast() || page.entries().isEmpty()
-                                ? null
-                                : Cursor.of(Long.toUnsignedString(
-                                        page.entries().getLast().session().value()))));
+                admin.sessions(slot, application, after.get(), limit.get(), call.deadlineNanos()), this::sessions);
     }
 
-    private RouteResult<Done> close(HsmService hsm, SlotId slot, ApiCall<Nothing> call) {
-        Optional<SessionHandle> session = Parameters.session(call.parameter("session"))
-                .filter(handle -> handle.slot().equals(slot));
-        if (session.isEmpty()) {
-            return Parameters.noSuch("session");
-        }
-        return ServingNode.admin(
-                access,
-                admin -> RouteResult.of(
-                        admin.evictSession(
-                                session.get(),
-                                new OperatorApplication(hsm, call.caller().id()).request(),
-                                call.deadlineNanos()),
-                        _ -> Done.DONE));
+    private Sessions sessions(Page<SessionEntry> page) {
+        Map<ApplicationId, Caller> names = names(
+                access, page.entries().stream().map(SessionEntry::application).toList());
+        return new Sessions(
+                page.entries().stream()
+                        .map(it -> new Session(
+                                Long.toUnsignedString(it.session().value()),
+                                it.application().toString(),
+                                part(names.get(it.application()), Caller::name),
+                                part(names.get(it.application()), Caller::source),
+                                it.readWrite()))
+                        .toList(),
+                page.isLast() || page.entries().isEmpty()
+                        ? null
+                        : Cursor.of(Long.toUnsignedString(
+                                page.entries().getLast().session().value())));
     }
 }

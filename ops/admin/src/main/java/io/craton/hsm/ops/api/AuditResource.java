@@ -10,13 +10,13 @@ import io.craton.hsm.ops.api.Route.Done;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.audit.AuditFiles;
 import io.craton.hsm.ops.audit.AuditLogException;
-import io.craton.hsm.ops.audit.Search;
+import io.craton.hsm.ops.audit.query.ClusterLogs;
+import io.craton.hsm.ops.audit.query.LogQuestion;
+import io.craton.hsm.ops.audit.query.NodeLogs;
 import java.io.IOException;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The audit tree that the cluster shares, and this node's audit log. */
@@ -45,7 +45,14 @@ final class AuditResource {
 
     record Renewed(boolean changed) {}
 
-    record Files(String node, List<AuditFiles.Entry> files) {}
+    /** @param node by default this node */
+    record FilesRequest(@Nullable String node) implements Route.OnRecord {}
+
+    /**
+     * @param nodes the members of the cluster
+     * @param keyUses whether the node records uses of keys
+     */
+    record Files(String node, List<AuditFiles.Entry> files, List<String> nodes, boolean keyUses) {}
 
     /**
      * @param record the sequence number of the last exported record
@@ -53,33 +60,10 @@ final class AuditResource {
      */
     record Exported(long record, String hash) implements Route.OnRecord {}
 
-    record PartRequest(@Nullable Long offset) {}
+    record PartRequest(@Nullable String node, @Nullable Long offset) implements Route.OnRecord {}
 
     /** @param content Base64 */
     record Part(String content) {}
-
-    /**
-     * @param since ISO 8601
-     * @param until ISO 8601
-     * @param object an object handle
-     */
-    record SearchRequest(
-            @Nullable String since,
-            @Nullable String until,
-            @Nullable String actor,
-            @Nullable String operation,
-            @Nullable String result,
-            @Nullable Integer slot,
-            @Nullable String object,
-            @Nullable String cursor,
-            @Nullable Integer limit) {}
-
-    /** @param next the cursor of the next page; absent on the last */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Records(
-            String node,
-            List<RecordEntry> records,
-            @Nullable String next) {}
 
     private final NodeAccess access;
 
@@ -98,11 +82,10 @@ final class AuditResource {
                         .describedAs(call -> "Restart the audit log of node "
                                 + ChangeSummary.quote(call.parameter("node")) + ", or drop it if the node was removed"),
                 new Route<>(
-                        AdminOperation.AUDIT_SEARCH,
-                        SearchRequest.class,
-                        Records.class,
-                        call -> records(call.request())),
-                new Route<>(AdminOperation.AUDIT_LIST_FILES, Nothing.class, Files.class, _ -> files()),
+                        AdminOperation.AUDIT_LIST_FILES,
+                        FilesRequest.class,
+                        Files.class,
+                        call -> files(call.request().node())),
                 new Route<>(
                                 AdminOperation.AUDIT_CONFIRM_EXPORT,
                                 Exported.class,
@@ -164,49 +147,29 @@ final class AuditResource {
         return RouteResult.refused(ProblemKind.UNAVAILABLE, "The audit tree is unavailable: " + e.getMessage() + ".");
     }
 
-    private RouteResult<Records> records(SearchRequest request) {
-        Optional<Long> before = Cursor.position(request.cursor(), Long.MAX_VALUE, Long::valueOf);
-        Optional<Integer> limit = Cursor.limit(request.limit());
-        if (before.isEmpty() || limit.isEmpty()) {
-            return Cursor.refused();
-        }
-        try {
-            Search search = new Search(
-                    time(request.since()),
-                    time(request.until()),
-                    request.actor(),
-                    request.operation(),
-                    request.result(),
-                    request.slot(),
-                    request.object());
-            AuditFiles.Page page = access.audit().files().newest(search, before.get(), limit.get());
-            return RouteResult.of(new Records(
-                    access.self().node(),
-                    page.records().stream().map(RecordEntry::of).toList(),
-                    page.next() == AuditFiles.Page.NO_MORE ? null : Cursor.of(Long.toString(page.next()))));
-        } catch (DateTimeException e) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "Invalid time. Use the format 2026-12-18T19:00:00Z.");
-        } catch (IOException e) {
-            return unreadable(e);
-        }
-    }
-
-    private static @Nullable Instant time(@Nullable String text) {
-        return text == null ? null : Instant.parse(text);
-    }
-
-    private static <R> RouteResult<R> unreadable(IOException e) {
+    static <R> RouteResult<R> unreadable(IOException e) {
         return RouteResult.refused(ProblemKind.UNAVAILABLE, "The audit log cannot be read: " + e.getMessage() + ".");
     }
 
-    private RouteResult<Files> files() {
-        try {
-            return RouteResult.of(
-                    new Files(access.self().node(), access.audit().files().list()));
-        } catch (IOException e) {
-            return unreadable(e);
+    private RouteResult<Files> files(@Nullable String node) {
+        ClusterLogs logs = access.audit().cluster();
+        String name = node == null ? logs.self() : node;
+        return ask(
+                name,
+                new LogQuestion.Files(),
+                found -> RouteResult.of(new Files(name, found.files(), logs.nodes(), found.keyUses())));
+    }
+
+    private <A, R> RouteResult<R> ask(String node, LogQuestion<A> question, Function<A, RouteResult<R>> next) {
+        ClusterLogs logs = access.audit().cluster();
+        if (!node.equals(logs.self()) && !logs.nodes().contains(node)) {
+            return Parameters.noSuch("node");
         }
+        return switch (NodeLogs.await(logs.ask(node, question))) {
+            case NodeLogs.Reply.Answered<A>(A answer) -> next.apply(answer);
+            case NodeLogs.Reply.Failed<A>(String reason) ->
+                RouteResult.refused(ProblemKind.UNAVAILABLE, "Node " + node + " " + reason + ".");
+        };
     }
 
     private RouteResult<Done> exported(Exported request) {
@@ -231,10 +194,19 @@ final class AuditResource {
         if (offset < 0) {
             return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The offset must not be negative.");
         }
+        String node = request.node();
+        if (node != null && !node.equals(access.audit().cluster().self())) {
+            return ask(
+                    node,
+                    new LogQuestion.Part(file, offset),
+                    found -> found.content() == null
+                            ? Parameters.noSuch("file")
+                            : RouteResult.of(new Part(found.content())));
+        }
         try {
             return access.audit()
                     .files()
-                    .read(file, offset)
+                    .read(file, offset, AuditFiles.MAX_BYTES)
                     .<RouteResult<Part>>map(
                             bytes -> RouteResult.of(new Part(Base64.getEncoder().encodeToString(bytes))))
                     .orElseGet(() -> Parameters.noSuch("file"));

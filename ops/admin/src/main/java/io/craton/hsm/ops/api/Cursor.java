@@ -22,10 +22,14 @@ public final class Cursor {
 
     /** Decodes a cursor. Returns {@code start} if there is none, and empty if it is malformed. */
     static <T> Optional<T> position(@Nullable String cursor, T start, Function<String, T> parse) {
+        return position(cursor, MAX_CHARS, start, parse);
+    }
+
+    static <T> Optional<T> position(@Nullable String cursor, int maxChars, T start, Function<String, T> parse) {
         if (cursor == null) {
             return Optional.of(start);
         }
-        if (cursor.length() > MAX_CHARS) {
+        if (cursor.length() > maxChars) {
             return Optional.empty();
         }
         try {

@@ -55,8 +55,7 @@ public record Route<Q extends Record, R>(
     public interface FormEncoded {}
 
     /**
-     * Marks a request whose fields are written to the audit log. It must not contain secrets, labels or key
-     * identifiers.
+     * Marks a request whose fields are written to the audit log. It must not contain secrets.
      */
     public interface OnRecord {}
 
@@ -64,6 +63,9 @@ public record Route<Q extends Record, R>(
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Digested {}
+
+    /** Marks a response whose fields are written to the audit log. It must not contain secrets. */
+    public interface ResultOnRecord {}
 
     /** An empty response. */
     public record Done() {

@@ -43,7 +43,11 @@ public final class RouteAudit {
             trail.refused(person, act(route, call), ProblemKind.DEFECT.name(), call.requestId());
             throw e;
         }
-        return trail.write(person, act(route, call).with(approval(answer)), result(answer), call.requestId())
+        return trail.write(
+                        person,
+                        act(route, call).with(outcome(answer)).with(approval(answer)),
+                        result(answer),
+                        call.requestId())
                 ? answer
                 : RouteResult.refused(
                         ProblemKind.UNAVAILABLE,
@@ -94,6 +98,15 @@ public final class RouteAudit {
             case RouteResult.Pending<?> _ -> "APPROVAL_PENDING";
             case RouteResult.Approved<?> approved -> result(approved.answer());
         };
+    }
+
+    private static List<Act.Detail> outcome(RouteResult<?> answer) {
+        if (answer instanceof RouteResult.Approved<?> approved) {
+            return outcome(approved.answer());
+        }
+        return answer instanceof RouteResult.Value<?>(Record value) && value instanceof Route.ResultOnRecord
+                ? details(RequestText.fields(value))
+                : List.of();
     }
 
     private static List<Act.Detail> approval(RouteResult<?> answer) {

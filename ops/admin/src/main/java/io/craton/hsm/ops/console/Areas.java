@@ -23,6 +23,7 @@ final class Areas {
         new ApprovalPages(api, writer).addTo(routes);
         new OperatorPages(api, writer).addTo(routes);
         new AuditPages(api, writer).addTo(routes);
+        new KeyUsagePages(api, writer).addTo(routes);
         return routes;
     }
 }

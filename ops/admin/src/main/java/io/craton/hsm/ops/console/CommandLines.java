@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.console;
 
+import java.util.Map;
+import java.util.Set;
+
 /** The {@code craton-admin} command that corresponds to each page. */
 final class CommandLines {
     static final String HELP = "craton-admin --help";
@@ -14,6 +17,8 @@ final class CommandLines {
     static final String AUDIT = "craton-admin audit status";
     static final String APPROVALS = "craton-admin approval list";
 
+    private static final Set<String> NUMBERS = Set.of("slot", "handle", "object");
+
     private CommandLines() {}
 
     /** A {@code key} command for a token. */
@@ -27,6 +32,16 @@ final class CommandLines {
 
     static String sessions(String slot) {
         return "craton-admin session list --slot " + number(slot);
+    }
+
+    /** A command with options, in the order of the map. */
+    static String of(String command, Map<String, String> options) {
+        StringBuilder line = new StringBuilder("craton-admin ").append(command);
+        options.forEach((name, value) -> line.append(" --")
+                .append(name)
+                .append(' ')
+                .append(NUMBERS.contains(name) ? number(value) : quoted(value)));
+        return line.toString();
     }
 
     /** Quotes any text as one argument for a POSIX shell. Control characters are dropped. */

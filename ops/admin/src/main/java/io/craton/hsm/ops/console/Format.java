@@ -65,15 +65,6 @@ public final class Format {
         return instant.replace("T", " ").replaceAll("(\\.\\d+)?Z$", "");
     }
 
-    /** The details of an audit record on one line. */
-    public static String details(JsonNode details) {
-        return StreamSupport.stream(details.spliterator(), false)
-                .filter(detail -> !detail.path("name").asText().equals("fips_approved"))
-                .map(detail -> detail.path("name").asText() + " "
-                        + detail.path("value").asText())
-                .collect(Collectors.joining(", "));
-    }
-
     /** The tree size, which is the second line of a checkpoint note. */
     public static String checkpointSize(String note) {
         return count(note.lines().skip(1).findFirst().map(Long::parseLong).orElse(0L));

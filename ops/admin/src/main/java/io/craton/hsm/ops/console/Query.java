@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public final class Query {
     private Query() {}
 
-    /** The URL of the next page. */
+    /** The URL of the page at a cursor, or of the first page if it is empty. */
     public static String of(String path, Map<String, String> query, String cursor) {
         return with(path, query, "cursor", cursor);
     }

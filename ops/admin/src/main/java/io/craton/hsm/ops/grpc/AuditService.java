@@ -72,7 +72,9 @@ final class AuditService extends AuditGrpc.AuditImplBase {
                 wanted.get("operation"),
                 wanted.get("result"),
                 slot == null ? null : Integer.valueOf(slot),
-                wanted.get("object"));
+                wanted.get("object"),
+                new Search.Names(
+                        wanted.get("application"), wanted.get("operator"), wanted.get("token"), wanted.get("key")));
     }
 
     @Override

@@ -97,7 +97,6 @@ final class AuditSubscription {
 
     private static Entry entry(AuditRecord record) {
         return Messages.read(JSON.valueToTree(RecordEntry.of(record)), Entry.newBuilder())
-                .setNode(record.node())
                 .build();
     }
 }

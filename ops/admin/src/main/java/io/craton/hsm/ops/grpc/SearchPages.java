@@ -47,9 +47,8 @@ final class SearchPages {
 
     void sendTo(ResponseStream<Entry> out) throws RefusedException {
         while (true) {
-            String node = page.path("node").asText();
             for (JsonNode record : page.path("records")) {
-                out.send(Messages.read(record, Entry.newBuilder()).setNode(node).build());
+                out.send(Messages.read(record, Entry.newBuilder()).build());
                 remaining--;
             }
             if (remaining <= 0 || !page.has("next")) {

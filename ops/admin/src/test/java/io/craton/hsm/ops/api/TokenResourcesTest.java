@@ -239,7 +239,7 @@ class TokenResourcesTest {
         assertThat(held.sessions()).hasSize(1);
         value(
                 call("DELETE", path + "/{application}", new Nothing(), "slot", "0", "application", application),
-                Done.class);
+                ProcessEviction.Evicted.class);
         String other = second.applications().getFirst().application();
         Sessions others =
                 value(call("GET", sessions, new SessionPageRequest(other, null, null), "slot", "0"), Sessions.class);
@@ -252,7 +252,7 @@ class TokenResourcesTest {
                         "0",
                         "session",
                         others.sessions().getFirst().session()),
-                Done.class);
+                ProcessEviction.Evicted.class);
         assertThat(fixture.node.sessions()).isOne();
 
         assertRefused(

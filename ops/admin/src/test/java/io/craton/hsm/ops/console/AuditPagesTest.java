@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the content of the audit page and who may see it. */
 class AuditPagesTest {
+    private static final String LABEL = "<b>\u202e";
+
     @TempDir
     private Path directory;
 
@@ -38,6 +40,7 @@ class AuditPagesTest {
     private TokenSessions sessions;
     private PageWriter writer;
     private AuditPages pages;
+    private KeyUsagePages usage;
 
     @BeforeEach
     void writeRecords() throws Exception {
@@ -46,7 +49,11 @@ class AuditPagesTest {
             assertThat(log.write(new AuditEntry(
                             Instant.parse("2026-12-18T12:00:00Z").plusSeconds(i),
                             new Actor.Person("local:<olga>", "192.0.2.1"),
-                            Act.of("Act" + i, Act.detail("object", Integer.toString(i))),
+                            Act.of(
+                                    "Act" + i,
+                                    Act.detail("slot", 0),
+                                    Act.detail("object", Integer.toString(i)),
+                                    Act.detail("object_label", i % 10 == 0 ? LABEL : "web")),
                             i % 2 == 0 ? AuditEntry.SUCCESS : "PIN_INCORRECT",
                             "")))
                     .isTrue();
@@ -63,6 +70,7 @@ class AuditPagesTest {
                 new MemoryTrail().operators());
         writer = new PageWriter(node, "test", Assets.load());
         pages = new AuditPages(api, writer);
+        usage = new KeyUsagePages(api, writer);
     }
 
     @AfterEach
@@ -90,11 +98,13 @@ class AuditPagesTest {
                 .contains(
                         "2026-12-18 12:01:00",
                         "Act60",
-                        "Act11<",
+                        "Act46<",
                         "local:&lt;olga&gt;",
-                        "Show older",
-                        "Status unavailable")
-                .doesNotContain("Act10<", "<olga>");
+                        "&lt;b&gt;\\u202e",
+                        "Older",
+                        "integrity unknown",
+                        "Node n2 did not answer")
+                .doesNotContain("Act45<", "<olga>", "<b>", "\u202e");
         assertThat(page.indexOf("Act60")).isLessThan(page.indexOf("Act59"));
     }
 
@@ -104,7 +114,8 @@ class AuditPagesTest {
                 .contains("Act2<")
                 .doesNotContain("Act1<", "Act3<", "<html");
         assertThat(page(true, Map.of("object", "7"))).contains("Act7<").doesNotContain("Act6<");
-        assertThat(page(true, Map.of("actor", "nobody"))).contains("No matching records.");
+        assertThat(page(true, Map.of("operator", "nobody"))).contains("No matching records");
+        assertThat(page(true, Map.of("key", LABEL))).contains("Act10<").doesNotContain("Act59<");
     }
 
     @Test
@@ -131,9 +142,30 @@ class AuditPagesTest {
                    "broken": "vouched for others"}]}
                 """);
         Frame frame = writer.frame(request(Role.AUDITOR), Frame.Section.AUDIT, "Audit", CommandLines.AUDIT);
-        String page = writer.page(
-                        "audit.jte", frame, Map.of("found", tree, "query", Map.of(), "follows", false, "tree", tree))
-                .html();
+        String page =
+                writer.page("audit-integrity.jte", frame, Map.of("tree", tree)).html();
         assertThat(page).contains("1\u2009230", "modified</span> The node vouched for others.", "intact</span>");
+    }
+
+    @Test
+    void exportsTheMatchingRecordsAndSaysThatANodeIsMissing() {
+        Page file = pages.export(request(Role.AUDITOR), new PageRequest(Map.of(), Map.of("result", "refused"), false));
+        assertThat(file.fileName()).isEqualTo("audit-incomplete.csv");
+        assertThat(file.html().lines()).hasSize(31).first().asString().startsWith("time,node,");
+    }
+
+    @Test
+    void showsWhoUsedAKeyAndTheCommandForIt() {
+        Map<String, String> query = Map.of("label", LABEL, "period", "9999d");
+        Page page = usage.usage(request(Role.AUDITOR), new PageRequest(Map.of(), query, false));
+        assertThat(page.html())
+                .contains("key usage --since ", "Node n2 did not answer")
+                .doesNotContain("<b>");
+        assertThat(usage.usage(request(Role.OPERATOR), new PageRequest(Map.of(), query, false))
+                        .status())
+                .isEqualTo(403);
+        assertThat(usage.usage(request(Role.AUDITOR), new PageRequest(Map.of(), Map.of(), false))
+                        .html())
+                .contains("Enter the label of a key");
     }
 }

@@ -71,9 +71,11 @@ class CommandLinesTest {
     @Test
     void everyPageShowsACommandThatTheProgramTakes() {
         Set<String> lines = new HashSet<>();
-        routes.pages()
-                .forEach((path, page) -> lines.add(taken(page.render(
-                        request(), new PageRequest(Map.of("slot", "1", "object", "42"), Map.of(), false)))));
+        routes.pages().values().stream()
+                .map(page ->
+                        page.render(request(), new PageRequest(Map.of("slot", "1", "object", "42"), Map.of(), false)))
+                .filter(page -> page.fileName().isEmpty())
+                .forEach(page -> lines.add(taken(page)));
         lines.add(taken(writer.notFound(request())));
         lines.add(taken(writer.refusedForm(request())));
         assertThat(lines).hasSizeGreaterThan(8).contains("craton-admin object show --slot 1 42");
@@ -83,7 +85,7 @@ class CommandLinesTest {
     void urlContentIsNotInsertedIntoCommands() {
         Routes.Renderer page = Objects.requireNonNull(routes.pages().get("/sessions"));
         assertThat(taken(page.render(request(), new PageRequest(Map.of(), Map.of("slot", "0; rm -rf /"), false))))
-                .isEqualTo("craton-admin session list --slot 0");
+                .isEqualTo("craton-admin session applications --slot 0");
     }
 
     private static String taken(Page page) {

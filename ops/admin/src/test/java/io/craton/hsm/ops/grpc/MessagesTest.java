@@ -90,17 +90,15 @@ class MessagesTest {
     }
 
     @Test
-    void aRecordNamesItsNodeBesides() {
-        Set<String> expected = new HashSet<>(names(RecordEntry.class));
-        expected.add("node");
-        assertThat(names(Entry.getDescriptor())).isEqualTo(expected);
+    void recordsHaveEveryFieldOfTheApi() {
+        assertThat(names(Entry.getDescriptor())).isEqualTo(names(RecordEntry.class));
     }
 
     @Test
     void searchesLikeTheApi() {
         Set<String> expected =
                 new HashSet<>(names(route(AdminOperation.AUDIT_SEARCH).request()));
-        expected.remove("cursor");
+        expected.removeAll(Set.of("cursor", "node"));
         expected.add("before");
         assertThat(names(SearchRequest.getDescriptor())).isEqualTo(expected);
     }

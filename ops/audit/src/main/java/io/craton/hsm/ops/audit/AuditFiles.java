@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,8 +35,9 @@ public final class AuditFiles {
      *
      * @param records newest first
      * @param next the {@code before} argument for the next page, or {@link #NO_MORE}
+     * @param reached the time of the oldest record that was examined, if there is a next page
      */
-    public record Page(List<AuditRecord> records, long next) {
+    public record Page(List<AuditRecord> records, long next, Instant reached) {
         /** No record precedes record 1. */
         public static final long NO_MORE = 1;
     }
@@ -48,6 +50,37 @@ public final class AuditFiles {
     record Part(Path file, long first, long bytes) {
         boolean isCompressed() {
             return SegmentFiles.isCompressed(file);
+        }
+
+        /** The next line of this segment, unless it is not durable yet. */
+        Optional<byte[]> next(Lines lines) throws IOException {
+            // The size is 0 if the segment was compressed while it was being listed.
+            return isCompressed() || bytes == 0 || lines.wholeBytes() < bytes ? lines.next() : Optional.empty();
+        }
+
+        Optional<RecordLine> oldest() throws IOException {
+            try (Lines lines = SegmentFiles.read(file)) {
+                return lines.next().flatMap(RecordLine::of);
+            }
+        }
+
+        /** The number of segments that begin before {@code time}, by binary search. */
+        static int countBefore(List<Part> parts, Instant time) throws IOException {
+            int low = 0;
+            int high = parts.size();
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                // Only the newest segment can be empty.
+                if (parts.get(middle)
+                        .oldest()
+                        .filter(it -> it.time().isBefore(time))
+                        .isPresent()) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return low;
         }
     }
 
@@ -74,7 +107,7 @@ public final class AuditFiles {
     }
 
     /** For a directory that is not being written to or followed. */
-    static AuditFiles at(Path directory) {
+    public static AuditFiles at(Path directory) {
         return new AuditFiles(directory, () -> 0, List.of());
     }
 
@@ -128,10 +161,24 @@ public final class AuditFiles {
      * @param before only records with a lower sequence number are returned
      */
     public Page newest(Search search, long before, int limit) throws IOException {
-        List<Part> parts = SegmentFiles.log(directory).stream()
+        return new NewestFirst(search, before, limit).in(parts());
+    }
+
+    /** Reads the segments that exist now, from old to new. */
+    public OldestFirst oldestFirst() throws IOException {
+        return new OldestFirst(parts(), last());
+    }
+
+    /** The oldest record that has not been deleted. */
+    public Optional<RecordLine> oldest() throws IOException {
+        List<Part> parts = parts();
+        return parts.isEmpty() ? Optional.empty() : parts.getFirst().oldest();
+    }
+
+    private List<Part> parts() throws IOException {
+        return SegmentFiles.log(directory).stream()
                 .map(file -> new Part(file, SegmentFiles.first(file), length(file)))
                 .toList();
-        return new NewestFirst(search, before, limit).in(parts);
     }
 
     /** The sequence number of the last record in this node's log; 0 if it is empty. */
@@ -144,15 +191,15 @@ public final class AuditFiles {
         return new Follower(new LogReader(directory), last, search, after);
     }
 
-    /** Reads up to {@link #MAX_BYTES} starting at {@code offset}; empty if the file does not exist. */
-    public Optional<byte[]> read(String name, long offset) throws IOException {
+    /** Reads up to {@code maxBytes} starting at {@code offset}; empty if the file does not exist. */
+    public Optional<byte[]> read(String name, long offset, int maxBytes) throws IOException {
         Optional<Entry> entry =
                 list().stream().filter(it -> it.name().equals(name)).findFirst();
         if (entry.isEmpty()) {
             return Optional.empty();
         }
         try (FileChannel channel = FileChannel.open(directory.resolve(name))) {
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.clamp(entry.get().bytes() - offset, 0, MAX_BYTES));
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.clamp(entry.get().bytes() - offset, 0, maxBytes));
             while (bytes.hasRemaining() && channel.read(bytes, offset + bytes.position()) >= 0) {
                 // A read may return fewer bytes than requested.
             }

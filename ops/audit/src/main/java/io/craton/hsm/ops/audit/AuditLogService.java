@@ -3,6 +3,7 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
+import io.craton.hsm.ops.audit.query.ClusterLogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,12 +13,14 @@ import java.util.function.Supplier;
  * Gives operators access to the audit logs. Thread-safe.
  *
  * @param files this node's audit files
+ * @param cluster the logs of all nodes
  * @param exports this node's export progress
  * @param state the audit tree; empty while this node is starting or the cluster has no tree yet
  * @param knownProblems the audit log problems of all nodes, as far as this node knows
  */
 public record AuditLogService(
         AuditFiles files,
+        ClusterLogs cluster,
         Exports exports,
         Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state,
         Supplier<List<AuditProblem>> knownProblems) {

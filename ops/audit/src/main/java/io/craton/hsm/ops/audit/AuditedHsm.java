@@ -106,7 +106,11 @@ public final class AuditedHsm extends ForwardingHsm {
                         _ -> List.of(),
                         _ -> r.object().isSessionObject());
             case HsmRequest.SetAttributes r ->
-                change(call, r, inSession("SetAttributeValue", r.session(), object(r.object()), set(r.changes())));
+                change(
+                        call,
+                        r,
+                        inSession("SetAttributeValue", r.session(), object(r.object()), set(r.changes()))
+                                .with(recorder.names().changedBy(r.changes().attributes())));
             case HsmRequest.GetAttributes r -> getAttributes(call, r);
 
             case HsmRequest.GenerateKey r ->
@@ -291,11 +295,7 @@ public final class AuditedHsm extends ForwardingHsm {
     }
 
     private static Detail handles(String name, List<ObjectHandle> objects) {
-        return detail(
-                name,
-                objects.stream()
-                        .map(object -> Long.toUnsignedString(object.value()))
-                        .collect(Collectors.joining(" ")));
+        return detail(name, new RecordNames.Handles(List.copyOf(objects)));
     }
 
     private static Detail object(ObjectHandle object) {

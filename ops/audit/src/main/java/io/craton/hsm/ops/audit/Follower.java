@@ -37,7 +37,8 @@ public final class Follower {
             return;
         }
         reader.read(reached + 1, newest, (_, line) -> {
-            Optional<AuditRecord> record = AuditRecord.parse(line).filter(search::matchesIgnoringLogReads);
+            Optional<AuditRecord> record =
+                    AuditRecord.parse(line).filter(it -> search.matches(it) && !search.hides(it));
             if (record.isPresent()) {
                 found.accept(record.get());
             }

@@ -22,7 +22,7 @@ public enum KeyUses {
         this.waitsForDisk = waitsForDisk;
     }
 
-    boolean areRecorded() {
+    public boolean areRecorded() {
         return recorded;
     }
 

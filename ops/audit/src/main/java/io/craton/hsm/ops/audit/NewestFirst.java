@@ -22,6 +22,7 @@ final class NewestFirst {
     static final long STEP_BYTES = 2L * 1024 * 1024;
 
     private final Search search;
+    private final RecordLine.Cache<Boolean> matches;
     private final int limit;
     private final long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
     private final List<AuditRecord> found = new ArrayList<>();
@@ -29,44 +30,37 @@ final class NewestFirst {
     /** The sequence number of the oldest record examined so far. */
     private long reached;
 
+    /** The time of that record. */
+    private Instant reachedTime = Instant.EPOCH;
+
     /** @param before only records with a lower sequence number are returned */
     NewestFirst(Search search, long before, int limit) {
         this.search = search;
+        this.matches = new RecordLine.Cache<>(record -> search.matchesContent(record) && !search.hides(record));
         this.reached = before;
         this.limit = limit;
     }
 
     /** @param parts the segments, oldest first */
     AuditFiles.Page in(List<Part> parts) throws IOException {
-        for (Part part : parts.reversed()) {
-            if (part.first() < reached && !isTooNew(part) && !scan(part)) {
-                return new AuditFiles.Page(List.copyOf(found), reached);
+        Instant until = search.until();
+        int end = until == null ? parts.size() : Part.countBefore(parts, until);
+        for (Part part : parts.subList(0, end).reversed()) {
+            if (part.first() < reached && !scan(part)) {
+                return new AuditFiles.Page(List.copyOf(found), reached, reachedTime);
             }
         }
-        return new AuditFiles.Page(List.copyOf(found), AuditFiles.Page.NO_MORE);
-    }
-
-    /** Whether the segment starts after the requested time range and can be skipped. */
-    private boolean isTooNew(Part part) throws IOException {
-        Instant until = search.until();
-        if (until == null) {
-            return false;
-        }
-        try (Lines lines = SegmentFiles.read(part.file())) {
-            return lines.next()
-                    .flatMap(AuditRecord::parse)
-                    .filter(first -> !first.time().isBefore(until))
-                    .isPresent();
-        }
+        return new AuditFiles.Page(List.copyOf(found), AuditFiles.Page.NO_MORE, reachedTime);
     }
 
     /** @return whether to continue with older segments */
     private boolean scan(Part part) throws IOException {
         for (long to = part.bytes(); to > 0; ) {
             long from = part.isCompressed() ? 0 : Math.max(0, to - STEP_BYTES);
-            Optional<AuditRecord> oldest = scan(part, from, to);
+            Optional<RecordLine> oldest = scan(part, from, to);
             if (found.size() == limit) {
                 reached = found.getLast().sequence();
+                reachedTime = found.getLast().time();
                 return false;
             }
             if (oldest.filter(this::isTooOld).isPresent()) {
@@ -75,6 +69,7 @@ final class NewestFirst {
             }
             if (oldest.filter(this::isBefore).isPresent()) {
                 reached = oldest.get().sequence();
+                reachedTime = oldest.get().time();
                 if (System.nanoTime() - deadlineNanos > 0) {
                     return false;
                 }
@@ -84,11 +79,11 @@ final class NewestFirst {
         return true;
     }
 
-    private boolean isBefore(AuditRecord record) {
+    private boolean isBefore(RecordLine record) {
         return record.sequence() < reached;
     }
 
-    private boolean isTooOld(AuditRecord record) {
+    private boolean isTooOld(RecordLine record) {
         Instant since = search.since();
         return since != null && record.time().isBefore(since);
     }
@@ -98,28 +93,33 @@ final class NewestFirst {
      *
      * @return the first valid record in the range
      */
-    private Optional<AuditRecord> scan(Part part, long from, long to) throws IOException {
-        Optional<AuditRecord> oldest = Optional.empty();
-        Deque<AuditRecord> latest = new ArrayDeque<>();
+    private Optional<RecordLine> scan(Part part, long from, long to) throws IOException {
+        Optional<RecordLine> oldest = Optional.empty();
+        Deque<RecordLine> latest = new ArrayDeque<>();
         try (Lines lines = part.isCompressed() ? Lines.of(part.file()) : Lines.from(part.file(), from)) {
             while (part.isCompressed() || lines.wholeBytes() < to) {
                 Optional<byte[]> line = lines.next();
                 if (line.isEmpty()) {
                     break;
                 }
-                Optional<AuditRecord> record = AuditRecord.parse(line.get());
+                Optional<RecordLine> record = RecordLine.of(line.get());
                 oldest = oldest.or(() -> record);
                 if (oldest.isPresent() && !isBefore(oldest.get())) {
                     break;
                 }
-                record.filter(it -> isBefore(it) && search.matchesIgnoringLogReads(it))
-                        .ifPresent(latest::addFirst);
+                record.filter(this::isWanted).ifPresent(latest::addFirst);
                 if (latest.size() > limit - found.size()) {
                     latest.removeLast();
                 }
             }
         }
-        found.addAll(latest);
+        latest.forEach(line -> line.parse().ifPresent(found::add));
         return oldest;
+    }
+
+    private boolean isWanted(RecordLine record) {
+        return isBefore(record)
+                && search.covers(record.time())
+                && matches.apply(record).orElse(false);
     }
 }

@@ -28,9 +28,11 @@ public final class Recorder {
     private final AuditTrail trail;
     private final Clock clock;
     private final KeyUses keyUses;
+    private final RecordNames names;
     private final DenialLimiter denials = new DenialLimiter();
 
-    public Recorder(AuditTrail trail, Clock clock, KeyUses keyUses) {
+    public Recorder(AuditTrail trail, Clock clock, KeyUses keyUses, RecordNames names) {
+        this.names = names;
         this.trail = trail;
         this.clock = clock;
         this.keyUses = keyUses;
@@ -66,6 +68,10 @@ public final class Recorder {
 
     private boolean write(AuditEntry entry, boolean mayLag) {
         return mayLag && !keyUses.waitsForDisk() ? trail.writeSoon(entry) : trail.write(entry);
+    }
+
+    RecordNames names() {
+        return names;
     }
 
     /** Records that a secret is about to be returned. If this fails, the secret must be withheld. */
@@ -128,12 +134,16 @@ public final class Recorder {
             return;
         }
         var _ = trail.writeSoon(new AuditEntry(
-                clock.instant(), new Actor.Application(application), initialize(peer), AuditEntry.SUCCESS, ""));
+                clock.instant(),
+                new Actor.Application(application, peer.caller()),
+                initialize(peer),
+                AuditEntry.SUCCESS,
+                ""));
     }
 
     private static Act initialize(Peer peer) {
         return switch (peer) {
-            case Peer.LocalUser(int uid, long _) -> Act.of("Initialize", Act.detail("user", uid));
+            case Peer.LocalUser(int uid, long _, String _) -> Act.of("Initialize", Act.detail("user", uid));
             case Peer.Named(String name, String origin, long _) ->
                 Act.of("Initialize", Act.detail("name", name), Act.detail("from", origin));
             case Peer.Operator(String name) -> Act.of("Initialize", Act.detail("name", name));
@@ -147,8 +157,10 @@ public final class Recorder {
     private AuditEntry entry(Call call, Act act, String result) {
         return new AuditEntry(
                 clock.instant(),
-                OperatorTrail.present().orElseGet(() -> new Actor.Application(call.application())),
-                act,
+                OperatorTrail.present()
+                        .orElseGet(() -> new Actor.Application(
+                                call.application(), call.names().caller())),
+                names.add(call, act),
                 result,
                 Long.toString(call.sequence()));
     }

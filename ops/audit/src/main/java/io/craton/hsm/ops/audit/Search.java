@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.audit.Printable;
 import io.craton.hsm.ops.audit.format.AuditRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the earliest time, inclusive
  * @param until the latest time, exclusive
- * @param actor an application ID, or part of an operator's name
+ * @param actor the name or ID of an application, or part of an operator's name
  * @param operation the operation name, case-insensitive, for example {@code sign}
- * @param result the result, case-insensitive, for example {@code PIN_INCORRECT}
+ * @param result the result, case-insensitive, for example {@code PIN_INCORRECT}; {@code refused} for all but success
  * @param object the handle of an object that was used or created
  */
 public record Search(
@@ -28,10 +28,43 @@ public record Search(
         @Nullable String operation,
         @Nullable String result,
         @Nullable Integer slot,
-        @Nullable String object) {
+        @Nullable String object,
+        Names names) {
     /** The operations that read the log, which are audited too. */
-    private static final Set<String> LOG_READS =
-            Set.of(AdminOperation.AUDIT_SEARCH.id(), AdminOperation.AUDIT_FOLLOW.id());
+    private static final Set<String> LOG_READS = Set.of(
+            AdminOperation.AUDIT_SEARCH.id(),
+            AdminOperation.AUDIT_SEARCH_CLUSTER.id(),
+            AdminOperation.AUDIT_KEY_USAGE.id(),
+            AdminOperation.AUDIT_FOLLOW.id());
+
+    /**
+     * Filters for the names in a record. They match the name at the time of the record.
+     *
+     * @param application the name or ID of an application
+     * @param operator part of an operator's name
+     * @param token the label of a token
+     * @param key the label of an object, or its CKA_ID in hexadecimal
+     */
+    public record Names(
+            @Nullable String application,
+            @Nullable String operator,
+            @Nullable String token,
+            @Nullable String key) {
+        public static final Names ANY = new Names(null, null, null, null);
+
+        boolean match(AuditRecord record) {
+            return (application == null || isByApplication(record, application))
+                    && (operator == null || isByOperator(record, operator))
+                    && (token == null || token.equals(record.token()))
+                    && (key == null || concerns(record, Printable.shortened(key)));
+        }
+
+        private static boolean concerns(AuditRecord record, String key) {
+            return record.newLabel().equals(key)
+                    || record.namedObjects().stream()
+                            .anyMatch(it -> it.label().equals(key) || it.id().equalsIgnoreCase(key));
+        }
+    }
 
     /** Receives records one at a time. */
     @FunctionalInterface
@@ -58,25 +91,38 @@ public record Search(
 
     /** Whether the record matches this filter. */
     boolean matches(AuditRecord record) {
+        return covers(record.time()) && matchesContent(record);
+    }
+
+    boolean covers(Instant time) {
+        return (since == null || !time.isBefore(since)) && (until == null || time.isBefore(until));
+    }
+
+    /** Whether the actor, operation and result match. */
+    boolean matchesContent(AuditRecord record) {
         return (operation == null
                         || AdminOperation.currentId(operation)
                                 .equalsIgnoreCase(AdminOperation.currentId(record.operation())))
-                && (result == null || result.equalsIgnoreCase(record.result()))
-                && (slot == null || record.details().path("slot").asInt(-1) == slot)
+                && (result == null
+                        || result.equalsIgnoreCase(record.result())
+                        || result.equalsIgnoreCase("refused") && !record.succeeded())
+                && (slot == null || record.slot() == slot)
                 && (object == null || record.objects().contains(object))
-                && (actor == null || isBy(record.actor(), actor))
-                && (since == null || !record.time().isBefore(since))
-                && (until == null || record.time().isBefore(until));
+                && (actor == null || isByApplication(record, actor) || isByOperator(record, actor))
+                && names.match(record);
     }
 
-    /** Like {@link #matches}, but hides reads of the log unless the filter asks for that operation. */
-    boolean matchesIgnoringLogReads(AuditRecord record) {
-        return matches(record)
-                && (operation != null || !LOG_READS.contains(AdminOperation.currentId(record.operation())));
+    /** Searches of a live log hide reads of the log, unless the filter asks for that operation. */
+    boolean hides(AuditRecord record) {
+        return operation == null && LOG_READS.contains(AdminOperation.currentId(record.operation()));
     }
 
-    private static boolean isBy(JsonNode by, String actor) {
-        return by.path("application").asText().equals(actor)
-                || by.path("operator").asText().contains(actor);
+    private static boolean isByApplication(AuditRecord record, String application) {
+        return record.applicationName().equals(application)
+                || record.actor().path("application").asText().equals(application);
+    }
+
+    private static boolean isByOperator(AuditRecord record, String part) {
+        return record.actor().path("operator").asText().contains(part);
     }
 }

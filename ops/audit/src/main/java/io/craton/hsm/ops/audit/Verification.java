@@ -31,8 +31,16 @@ public final class Verification {
      * @param head the hash of the last record; empty if there are no records
      * @param anchored the sequence number of the last record that matches an anchor; later records are protected only
      *     by the hash chain
+     * @param signed the node's last anchor that the latest checkpoint covers
      */
-    public record Log(String node, long first, long last, long records, Optional<Octets> head, long anchored) {}
+    public record Log(
+            String node,
+            long first,
+            long last,
+            long records,
+            Optional<Octets> head,
+            long anchored,
+            Optional<Anchor> signed) {}
 
     /**
      * @param findings at most {@link #MAX_LISTED}
@@ -52,6 +60,9 @@ public final class Verification {
     private final List<Finding> findings = new ArrayList<>();
     private long found;
     private long read;
+
+    /** Of the log that is being checked. */
+    private Optional<Anchor> signed = Optional.empty();
 
     /**
      * @param keys the nodes' public keys, a majority of which must have signed each checkpoint; if empty, signatures
@@ -77,17 +88,22 @@ public final class Verification {
 
     private Log check(String node, List<LogFiles.Part> parts, TreeCheck tree) throws IOException {
         try (TreeCheck.Leaves leaves = tree.leaves()) {
-            return check(node, parts, new AnchorCheck(node, () -> next(leaves, node), this::add));
+            signed = Optional.empty();
+            long size = tree.latest().map(head -> head.checkpoint().size()).orElse(0L);
+            return check(node, parts, new AnchorCheck(node, () -> next(leaves, node, size), this::add));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private static Optional<Anchor> next(TreeCheck.Leaves leaves, String node) {
+    private Optional<Anchor> next(TreeCheck.Leaves leaves, String node, long signedSize) {
         try {
             Optional<TreeCheck.Leaf> leaf = leaves.next();
             while (leaf.isPresent() && !leaf.get().isOf(node)) {
                 leaf = leaves.next();
+            }
+            if (leaf.isPresent() && leaf.get().index() < signedSize) {
+                signed = Optional.of(leaf.get().signed().anchor());
             }
             return leaf.map(it -> it.signed().anchor());
         } catch (IOException e) {
@@ -115,7 +131,7 @@ public final class Verification {
             }
         }
         check.end();
-        return new Log(node, check.first(), check.last(), check.records(), check.head(), anchors.anchored());
+        return new Log(node, check.first(), check.last(), check.records(), check.head(), anchors.anchored(), signed);
     }
 
     private void add(Finding finding) {

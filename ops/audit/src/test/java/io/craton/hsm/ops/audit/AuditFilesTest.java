@@ -53,15 +53,15 @@ class AuditFilesTest {
             byte[] whole = Files.readAllBytes(file(name));
             Files.writeString(file(name), "{\"node\":\"n1\",\"seq", StandardOpenOption.APPEND);
             assertThat(files.list()).contains(new AuditFiles.Entry(name, whole.length));
-            assertThat(files.read(name, 0)).contains(whole);
-            assertThat(files.read(name, whole.length)).contains(new byte[0]);
+            assertThat(files.read(name, 0, AuditFiles.MAX_BYTES)).contains(whole);
+            assertThat(files.read(name, whole.length, AuditFiles.MAX_BYTES)).contains(new byte[0]);
         }
     }
 
     @Test
     void revealsNothingElse() throws Exception {
         Files.writeString(file("syslog.cursor"), "1");
-        assertThat(files.read("syslog.cursor", 0)).isEmpty();
-        assertThat(files.read("../n1.key", 0)).isEmpty();
+        assertThat(files.read("syslog.cursor", 0, AuditFiles.MAX_BYTES)).isEmpty();
+        assertThat(files.read("../n1.key", 0, AuditFiles.MAX_BYTES)).isEmpty();
     }
 }

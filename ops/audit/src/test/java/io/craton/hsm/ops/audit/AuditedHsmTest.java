@@ -113,7 +113,8 @@ class AuditedHsmTest {
                 HsmService.class.getClassLoader(),
                 new Class<?>[] {HsmService.class},
                 (_, method, arguments) -> answer(method, arguments));
-        return new AuditedHsm(service, new Recorder(trail, Clock.systemUTC(), keyUses));
+        return new AuditedHsm(
+                service, new Recorder(trail, Clock.systemUTC(), keyUses, new RecordNames(_ -> "", false)));
     }
 
     private @Nullable Object answer(Method method, Object[] arguments) {
@@ -312,7 +313,9 @@ class AuditedHsmTest {
     private void assertRecorded(int entries) {
         assertThat(trail.entries).hasSize(entries).allSatisfy(entry -> {
             assertThat(entry.result()).isEqualTo(AuditEntry.SUCCESS);
-            assertThat(entry.actor()).isEqualTo(new Actor.Application(APPLICATION));
+            assertThat(entry.actor())
+                    .isInstanceOfSatisfying(
+                            Actor.Application.class, it -> assertThat(it.id()).isEqualTo(APPLICATION));
             assertThat(entry.toString()).doesNotContain("label").doesNotContain("SECRETLABEL");
         });
     }

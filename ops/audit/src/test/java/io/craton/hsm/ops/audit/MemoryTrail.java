@@ -1,13 +1,21 @@
 package io.craton.hsm.ops.audit;
 
+import io.craton.hsm.actors.admin.NodeQuestions;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.ops.audit.query.ClusterLogs;
+import io.craton.hsm.ops.audit.query.LocalLog;
+import io.craton.hsm.ops.audit.query.ProcessNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 
 /** An in-memory audit trail that can simulate a full disk. */
 public final class MemoryTrail implements AuditTrail {
@@ -55,9 +63,22 @@ public final class MemoryTrail implements AuditTrail {
         return service(directory, AuditFiles.of(directory, log));
     }
 
+    /** The cluster has a second node, which does not answer. */
     private static AuditLogService service(Path directory, AuditFiles files) {
         try {
-            return new AuditLogService(files, Exports.open(directory), Optional::empty, List::of);
+            ClusterLogs cluster = new ClusterLogs("n1", new LocalLog(files, new ProcessNames(), true));
+            cluster.connect(new NodeQuestions() {
+                @Override
+                public List<String> nodes() {
+                    return List.of("n1", "n2");
+                }
+
+                @Override
+                public CompletableFuture<Octets> ask(String node, Octets question, Duration timeout) {
+                    return CompletableFuture.failedFuture(new TimeoutException());
+                }
+            });
+            return new AuditLogService(files, cluster, Exports.open(directory), Optional::empty, List::of);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -62,7 +62,7 @@ class NewestFirstTest {
     }
 
     private static Search search(@Nullable Instant since, @Nullable Instant until, @Nullable String operation) {
-        return new Search(since, until, null, operation, null, null, null);
+        return new Search(since, until, null, operation, null, null, null, Search.Names.ANY);
     }
 
     private AuditFiles.Page page(Search search, long before, int limit) throws IOException {

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * Reads fail over to the next node; a change is sent to one node only. Not thread-safe.
  */
 final class AdminClient {
+    private static final int MAX_LIMITED_ATTEMPTS = 10;
+    private static final Duration LIMITED_DELAY = Duration.ofSeconds(1);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /** Longer than the API's own 15 s timeout. */
@@ -93,6 +96,20 @@ final class AdminClient {
                 }
                 attempts++;
                 preferred = (preferred + 1) % endpoints.size();
+            }
+        }
+    }
+
+    /** As {@link #get}, for one of many requests in a row: waits while the node limits their rate. */
+    JsonNode getPatiently(String path) throws CliException {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                return get(path);
+            } catch (CliException e) {
+                if (!e.hasKind("too-many-requests") || attempts == MAX_LIMITED_ATTEMPTS) {
+                    throw e;
+                }
+                LockSupport.parkNanos(LIMITED_DELAY.toNanos());
             }
         }
     }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.audit.AuditFiles;
+import io.craton.hsm.ops.audit.Lines;
 import io.craton.hsm.ops.audit.Verification;
+import io.craton.hsm.ops.audit.format.AuditRecord;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,9 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -35,10 +40,15 @@ final class AuditCopy {
 
     private final AdminClient client;
     private final String node;
+
+    /** Selects the node in a request; empty for the node behind the client. */
+    private final String query;
+
     private final Path directory;
     private long bytes;
 
-    private AuditCopy(AdminClient client, String node, Path directory) {
+    private AuditCopy(AdminClient client, String node, String query, Path directory) {
+        this.query = query;
         this.client = client;
         this.node = node;
         this.directory = directory;
@@ -47,14 +57,24 @@ final class AuditCopy {
     /** Copies the audit tree files of the node behind {@code client} into a directory named after the node. */
     static AuditCopy copyTree(AdminClient client, Path parent) throws CliException, IOException {
         JsonNode all = client.call(AdminOperation.AUDIT_LIST_FILES);
-        String node = all.path("node").asText();
+        AuditCopy copy = of(client, all.path("node").asText(), "", parent);
+        copy.fetch(all, RECORDS.negate());
+        return copy;
+    }
+
+    /** A copy of any node's log, which the node behind {@code client} passes on. Copies nothing yet. */
+    static AuditCopy through(AdminClient client, String node, Path parent) throws CliException, IOException {
+        return of(client, node, "node=" + AdminCommand.encoded(node), parent);
+    }
+
+    private static AuditCopy of(AdminClient client, String node, String query, Path parent)
+            throws CliException, IOException {
         if (!node.matches("[a-z0-9-]{1,32}")) {
             throw new CliException(ExitCode.FAILED, "the node returned an invalid node name");
         }
-        AuditCopy copy = new AuditCopy(client, node, parent.resolve(node));
+        AuditCopy copy = new AuditCopy(client, node, query, parent.resolve(node));
         Files.createDirectories(
                 copy.directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        copy.fetch(all, RECORDS.negate());
         return copy;
     }
 
@@ -73,6 +93,42 @@ final class AuditCopy {
 
     void copyRecords() throws CliException, IOException {
         fetch(client.call(AdminOperation.AUDIT_LIST_FILES), RECORDS);
+    }
+
+    /**
+     * Copies segments from the newest back to one that begins before {@code since}.
+     *
+     * @param copied is called after each segment
+     * @return whether the node says that it records uses of keys
+     */
+    boolean copyRecordsSince(Instant since, Runnable copied) throws CliException, IOException {
+        JsonNode all = client.getPatiently(AdminOperation.AUDIT_LIST_FILES.path() + "?" + query);
+        List<String> segments = ClusterText.stream(all.path("files"))
+                .map(file -> file.path("name").asText())
+                .filter(RECORDS)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        // An earlier copy must be continued without a gap.
+        Optional<String> oldestCopy = AuditFiles.in(List.of(directory)).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(RECORDS)
+                .findFirst();
+        for (String segment : segments) {
+            fetch(all, segment::equals);
+            copied.run();
+            if (oldestCopy.filter(oldest -> oldest.compareTo(segment) < 0).isPresent()) {
+                continue;
+            }
+            try (Lines lines = Lines.of(directory.resolve(segment))) {
+                if (lines.next()
+                        .flatMap(AuditRecord::parse)
+                        .filter(first -> first.time().isBefore(since))
+                        .isPresent()) {
+                    break;
+                }
+            }
+        }
+        return all.path("keyUses").asBoolean();
     }
 
     private void fetch(JsonNode all, Predicate<String> filter) throws CliException, IOException {
@@ -111,7 +167,8 @@ final class AuditCopy {
             long at = from;
             while (at < size) {
                 byte[] part = Base64.getDecoder()
-                        .decode(client.get(AdminOperation.AUDIT_READ_FILE.pathWith(name) + "?offset=" + at)
+                        .decode(client.getPatiently(AdminOperation.AUDIT_READ_FILE.pathWith(name) + "?offset=" + at
+                                        + (query.isEmpty() ? "" : "&" + query))
                                 .path("content")
                                 .asText());
                 if (part.length == 0) {

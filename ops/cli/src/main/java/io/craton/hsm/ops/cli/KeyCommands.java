@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
             ObjectCommands.Generate.class,
             KeyImportCommand.class,
             KeyCommands.Destroy.class,
+            KeyUsageCommand.class,
             KeyCommands.Busiest.class
         })
 final class KeyCommands {

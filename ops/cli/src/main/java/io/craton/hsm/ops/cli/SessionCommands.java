@@ -24,10 +24,10 @@ final class SessionCommands {
 
     @Command(name = "list", description = "List the open sessions of a token.")
     static final class List extends AdminCommand {
-        @Option(names = "--slot", required = true, paramLabel = "N", description = "Slot number.")
-        private int slot;
+        @Mixin
+        private TokenOption token = new TokenOption();
 
-        @Option(names = "--application", paramLabel = "ID", description = "List only the sessions of this application.")
+        @Option(names = "--application", paramLabel = "ID", description = "List only the sessions of this process.")
         private @Nullable String application;
 
         @Mixin
@@ -37,7 +37,7 @@ final class SessionCommands {
         public Integer call() throws CliException {
             JsonNode sessions = paging.all(
                     client(),
-                    AdminOperation.SESSION_LIST.pathWith(slot),
+                    AdminOperation.SESSION_LIST.pathWith(token.slot(client())),
                     application == null ? "" : "application=" + encoded(application),
                     "sessions");
             print(sessions, () -> table(sessions));
@@ -46,12 +46,14 @@ final class SessionCommands {
         }
 
         private static String table(JsonNode sessions) {
-            TextTable table = new TextTable("SESSION", "APPLICATION", "READ-WRITE");
+            TextTable table = new TextTable("SESSION", "APPLICATION", "FROM", "READ-WRITE", "PROCESS");
             for (JsonNode session : sessions.path("sessions")) {
                 table.row(
                         session.path("session").asText(),
-                        session.path("application").asText(),
-                        session.path("readWrite").asText());
+                        session.path("name").asText(),
+                        session.path("source").asText(),
+                        session.path("readWrite").asText(),
+                        session.path("application").asText());
             }
             return table.toString();
         }
@@ -59,29 +61,33 @@ final class SessionCommands {
 
     @Command(name = "applications", description = "List the applications that use a token.")
     static final class Applications extends AdminCommand {
-        @Option(names = "--slot", required = true, paramLabel = "N", description = "Slot number.")
-        private int slot;
+        @Mixin
+        private TokenOption token = new TokenOption();
 
         @Mixin
         private Paging paging = new Paging();
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = paging.all(client(), AdminOperation.APPLICATION_LIST.pathWith(slot), "", "applications");
+            JsonNode found = paging.all(
+                    client(), AdminOperation.APPLICATION_LIST.pathWith(token.slot(client())), "", "applications");
             print(found, () -> table(found));
             paging.noteIfTruncated(this, found);
             return ExitCode.OK;
         }
 
         private static String table(JsonNode found) {
-            TextTable table = new TextTable("APPLICATION", "LOGIN", "NODES", "SESSIONS", "READ-WRITE");
+            TextTable table =
+                    new TextTable("APPLICATION", "FROM", "LOGIN", "NODES", "SESSIONS", "READ-WRITE", "PROCESS");
             for (JsonNode application : found.path("applications")) {
                 table.row(
-                        application.path("application").asText(),
+                        application.path("name").asText(),
+                        application.path("source").asText(),
                         application.path("login").asText(),
                         ClusterText.joined(application.path("nodes")),
                         application.path("sessions").asText(),
-                        application.path("readWriteSessions").asText());
+                        application.path("readWriteSessions").asText(),
+                        application.path("application").asText());
             }
             return table.toString();
         }
@@ -89,8 +95,8 @@ final class SessionCommands {
 
     @Command(name = "close")
     static final class Close extends OperationCommand {
-        @Option(names = "--slot", required = true, paramLabel = "N", description = "Slot number.")
-        private int slot;
+        @Mixin
+        private TokenOption token = new TokenOption();
 
         @Parameters(paramLabel = "SESSION", description = "Session handle, as shown by 'session list'.")
         private String session = "";
@@ -101,16 +107,23 @@ final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
-            return done(request(slot, session), "Session " + session + " closed.");
+            JsonNode closed = request(token.slot(client()), session);
+            String name = closed.path("name").asText();
+            return done(closed, "Session " + session + (name.isEmpty() ? "" : " of " + name) + " closed.");
         }
     }
 
-    @Command(name = "evict")
+    @Command(
+            name = "evict",
+            footer = {"", "Example:", "  craton-admin session evict --token payments billing"})
     static final class Evict extends OperationCommand {
-        @Option(names = "--slot", required = true, paramLabel = "N", description = "Slot number.")
-        private int slot;
+        @Mixin
+        private TokenOption token = new TokenOption();
 
-        @Parameters(paramLabel = "APPLICATION", description = "Application ID, as shown by 'session applications'.")
+        @Parameters(
+                paramLabel = "APPLICATION",
+                description =
+                        "The name of an application, for all its processes, or the ID of one process. 'session applications' shows both.")
         private String application = "";
 
         Evict() {
@@ -119,9 +132,14 @@ final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
+            int slot = token.slot(client());
+            JsonNode evicted = request(slot, application);
+            String name = evicted.path("name").asText();
+            int processes = evicted.path("processes").asInt(1);
             return done(
-                    request(slot, application),
-                    "Application " + application + " evicted from the token in slot " + slot + ".");
+                    evicted,
+                    "Application " + (name.isEmpty() ? application : name) + " evicted from the token in slot " + slot
+                            + " (" + processes + (processes == 1 ? " process)." : " processes)."));
         }
     }
 }

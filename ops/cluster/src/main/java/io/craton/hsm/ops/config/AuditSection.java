@@ -24,6 +24,7 @@ final class AuditSection {
     static Audit read(Section section) {
         Audit audit = new Audit(
                 keyUses(section),
+                section.flag("key-labels", true),
                 section.integer("keep-megabytes", MIN_MEGABYTES, Integer.MAX_VALUE, 0) * MEGABYTE,
                 section.flag("keep-unconfirmed", false),
                 section.has("syslog") ? Optional.of(syslog(section.section("syslog"))) : Optional.empty(),

@@ -232,6 +232,7 @@ public record NodeConfiguration(
      */
     public record Audit(
             KeyUses keyUses,
+            boolean keyLabels,
             long keepBytes,
             boolean keepsUnconfirmed,
             Optional<Syslog> syslog,

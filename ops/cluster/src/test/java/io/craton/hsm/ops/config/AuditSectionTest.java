@@ -32,6 +32,7 @@ class AuditSectionTest {
         assertThat(files.load().audit())
                 .isEqualTo(new Audit(
                         KeyUses.BATCHED,
+                        true,
                         0,
                         false,
                         Optional.empty(),

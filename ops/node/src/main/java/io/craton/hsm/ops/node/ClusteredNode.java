@@ -354,7 +354,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public AuditLogService audit() {
                 return new AuditLogService(
-                        audit.files(), audit.exports(), ClusteredNode.this::auditTree, audit::problems);
+                        audit.files(),
+                        audit.cluster(),
+                        audit.exports(),
+                        ClusteredNode.this::auditTree,
+                        audit::problems);
             }
 
             @Override

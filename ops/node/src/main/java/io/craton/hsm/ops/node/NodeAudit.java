@@ -17,9 +17,14 @@ import io.craton.hsm.ops.audit.AuditProblem;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.audit.AuditedHsm;
 import io.craton.hsm.ops.audit.Exports;
+import io.craton.hsm.ops.audit.NameTracker;
 import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.audit.RecordNames;
 import io.craton.hsm.ops.audit.Recorder;
 import io.craton.hsm.ops.audit.Retention;
+import io.craton.hsm.ops.audit.query.ClusterLogs;
+import io.craton.hsm.ops.audit.query.LocalLog;
+import io.craton.hsm.ops.audit.query.ProcessNames;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
@@ -54,10 +59,11 @@ final class NodeAudit implements AutoCloseable {
     private final Exports exports;
     private final Retention retention;
     private final AuditReceivers receivers;
-    private final boolean keepsUnconfirmed;
     private final Clock clock;
     private final OperatorTrail operators;
-    private final Recorder applications;
+    private final NodeConfiguration.Audit settings;
+    private final ProcessNames processes = new ProcessNames();
+    private final ClusterLogs cluster;
     private final ScheduledExecutorService steps = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-audit-tree").factory());
 
@@ -83,10 +89,12 @@ final class NodeAudit implements AutoCloseable {
         this.exports = exports;
         this.retention = retention;
         this.receivers = receivers;
-        this.keepsUnconfirmed = configuration.keepsUnconfirmed();
         this.clock = clock;
         this.operators = new OperatorTrail(log, clock);
-        this.applications = new Recorder(log, clock, configuration.keyUses());
+        this.settings = configuration;
+        this.cluster = new ClusterLogs(
+                log.head().node(),
+                new LocalLog(files, processes, configuration.keyUses().areRecorded()));
     }
 
     /** Opens the audit log and records the start. The node does not start if that record cannot be written. */
@@ -113,15 +121,7 @@ final class NodeAudit implements AutoCloseable {
                     started.add(AuditReceivers.start(configuration, directory, log, tree::published)),
                     clock,
                     configuration.audit());
-            Act act = Act.of(
-                    "StartNode",
-                    Act.detail("version", ProgramVersion.number()),
-                    Act.detail("configuration", digest(configuration.file())),
-                    Act.detail("key_uses", configuration.audit().keyUses()));
-            if (!log.write(audit.entry(act, AuditEntry.SUCCESS))) {
-                throw new NodeStartException(
-                        "the audit log in " + directory + " cannot be written; see the node log for the cause");
-            }
+            audit.recordStart(configuration, directory);
             started.keep();
             return audit;
         } catch (AuditLogException | TlsFilesException e) {
@@ -129,6 +129,20 @@ final class NodeAudit implements AutoCloseable {
         } catch (IOException e) {
             throw new NodeStartException("cannot use the audit log in " + directory + ": " + e, e);
         }
+    }
+
+    private void recordStart(NodeConfiguration configuration, Path directory) throws IOException, NodeStartException {
+        KeyUsesMarker marker = new KeyUsesMarker(configuration.node().dataDirectory());
+        Act act = Act.of(
+                "StartNode",
+                Act.detail("version", ProgramVersion.number()),
+                Act.detail("configuration", digest(configuration.file())),
+                Act.detail("key_uses", settings.keyUses()));
+        if (!log.write(entry(act.with(marker.details()), AuditEntry.SUCCESS))) {
+            throw new NodeStartException(
+                    "the audit log in " + directory + " cannot be written; see the node log for the cause");
+        }
+        marker.update(settings.keyUses());
     }
 
     /** The SHA-256 of the configuration file. The file's content is not written to the audit log. */
@@ -190,7 +204,7 @@ final class NodeAudit implements AutoCloseable {
     private void deleteOld() {
         try {
             long sent = Math.min(tree.anchored(), receivers.settled());
-            retention.apply(keepsUnconfirmed ? Math.min(sent, exports.confirmed()) : sent);
+            retention.apply(settings.keepsUnconfirmed() ? Math.min(sent, exports.confirmed()) : sent);
         } catch (IOException | RuntimeException e) {
             LOG.error("cannot delete old audit records", e);
         }
@@ -230,11 +244,19 @@ final class NodeAudit implements AutoCloseable {
 
     /** Wraps {@code service} so that application requests are audited. */
     HsmService of(HsmService service) {
-        return new AuditedHsm(service, applications);
+        NameTracker tracker = new NameTracker(service, processes);
+        RecordNames names = new RecordNames(tracker::token, settings.keyLabels());
+        return new AuditedHsm(tracker, new Recorder(log, clock, settings.keyUses(), names));
+    }
+
+    /** The logs of all nodes. */
+    ClusterLogs cluster() {
+        return cluster;
     }
 
     @Override
     public void close() {
+        cluster.close();
         retentionExecutor.shutdownNow();
         steps.shutdownNow();
         try {

@@ -8,6 +8,7 @@ import io.craton.hsm.actors.admin.ClusterAdmin;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.NodeFacts;
 import io.craton.hsm.actors.admin.OperationUse;
+import io.craton.hsm.actors.admin.QuestionActor;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
@@ -183,6 +184,7 @@ final class ServingParts implements AutoCloseable {
                     configuration.gateway().minority(),
                     level::get));
             ClusterAdmin admin = started.add(node.startAdmin(system, consensus, facts, Clock.systemUTC()));
+            audit.cluster().connect(QuestionActor.start(system, admin::lastKnown, level::get, audit.cluster()::answer));
             AgreedStates agreed = started.add(AgreedStates.start(system, consensus, AGREED));
             leases.agreeIn(agreed.state(DowningLeases.KIND));
             AgreedOperators operators = new AgreedOperators(agreed.state(AgreedOperators.KIND));

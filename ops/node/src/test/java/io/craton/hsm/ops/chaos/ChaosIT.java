@@ -195,7 +195,7 @@ class ChaosIT {
         }
         Set<String> recorded = new HashSet<>();
         try {
-            new Search(null, null, null, "CreateObject", "Success", null, null)
+            new Search(null, null, null, "CreateObject", "Success", null, null, Search.Names.ANY)
                     .in(logs.get(), record -> recorded.addAll(record.objects()) || true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -203,7 +203,14 @@ class AdminApiIT {
                 .hasSize(1);
 
         try (ApiClient elsewhere = ApiClient.demo(cluster.home(), "n3")) {
-            assertDone(elsewhere.delete(slot + "/applications/" + application));
+            JsonNode named = elsewhere.get(slot + "/sessions").at("/sessions/0");
+            assertThat(named.path("name").asText()).isEqualTo("certificate:demo");
+            assertDone(elsewhere.delete(slot + "/applications/certificate:demo"));
+            assertThat(elsewhere
+                            .get("/api/v1/audit/records?operation=application.evict")
+                            .at("/records/0/line")
+                            .asText())
+                    .contains("\"name\":\"certificate:demo\"", "\"processes\":1");
         }
 
         assertThat(api.get(slot + "/applications").at("/applications")).isEmpty();

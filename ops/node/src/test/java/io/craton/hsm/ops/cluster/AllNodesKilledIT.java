@@ -67,15 +67,21 @@ class AllNodesKilledIT {
 
     /** The nodes must be stopped, because running nodes rename and delete files. */
     private void nothingReadable() throws IOException {
-        List<String> wanted = List.of(
-                SECRET,
-                "outage-0",
-                cluster.token(),
+        List<String> secrets = List.of(
                 Files.readString(cluster.pinFile()).strip(),
                 Files.readString(cluster.home().resolve("so.pin")).strip());
+        List<String> labels = List.of(SECRET, "outage-0", cluster.token());
         for (Path file : files()) {
             String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
-            assertThat(wanted).as("in %s", file).noneMatch(bytes::contains);
+            assertThat(secrets).as("in %s", file).noneMatch(bytes::contains);
+            // Only the audit log contains labels in plain text.
+            if (file.resolveSibling("").endsWith("data/audit")) {
+                assertThat(bytes.replace("_label\":\"" + SECRET, ""))
+                        .as("in %s", file)
+                        .doesNotContain(SECRET);
+            } else {
+                assertThat(labels).as("in %s", file).noneMatch(bytes::contains);
+            }
         }
     }
 

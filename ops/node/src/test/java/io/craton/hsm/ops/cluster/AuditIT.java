@@ -2,18 +2,24 @@ package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that application requests are audited. {@link KilledNodeIT} covers auditing when a node dies. */
 @Tag("cluster")
-@Timeout(120)
+@Timeout(300)
 class AuditIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
     private final TestCluster cluster = TestCluster.shared();
 
     @Test
@@ -30,5 +36,43 @@ class AuditIT {
                 .hasSize(1)
                 .allMatch(entry ->
                         entry.getNode().equals("n2") && entry.getOperation().equals("Sign"));
+    }
+
+    @Test
+    void oneNodeSaysWhoUsedAKeyOnTheOthers(@TempDir Path directory) {
+        AdminProgram admin = AdminProgram.demo(cluster, directory);
+        int atN2 = signAt("n2");
+        int atN3 = signAt("n3");
+        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
+            JsonNode report = admin.json("key usage who-used-it --since 1h");
+            assertThat(signatures(report)).isEqualTo(atN2 + atN3);
+            assertThat(report.at("/keys/0/token").asText()).isEqualTo(cluster.token());
+        });
+        JsonNode newest = Awaitility.await()
+                .atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(
+                        () -> admin.json("audit search --key who-used-it --operation Sign --limit 1")
+                                .get(0),
+                        Objects::nonNull);
+        assertThat(newest.path("node").asText()).isEqualTo("n3");
+        assertThat(newest.at("/actor/name").asText()).isNotEmpty();
+        assertThat(admin.done("key usage who-used-it"))
+                .contains(newest.at("/actor/name").asText(), "Log of n3: read");
+    }
+
+    private int signAt(String node) {
+        List<Operation> signatures =
+                cluster.loop(cluster.preferring(node), "sign", "who-used-it", 1).operations();
+        assertThat(signatures).isNotEmpty().allMatch(Operation::succeeded);
+        return signatures.size();
+    }
+
+    private static long signatures(JsonNode report) {
+        return report.path("uses")
+                .valueStream()
+                .filter(use -> use.path("operation").asText().equals("Sign"))
+                .mapToLong(use -> use.path("succeeded").asLong())
+                .sum();
     }
 }

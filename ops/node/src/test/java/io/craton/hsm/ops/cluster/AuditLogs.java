@@ -43,7 +43,7 @@ record AuditLogs(TestCluster cluster) {
 
     private List<JsonNode> find(String operation, @Nullable Integer slot, @Nullable String object) throws IOException {
         List<JsonNode> found = new ArrayList<>();
-        new Search(null, null, null, operation, "Success", slot, object)
+        new Search(null, null, null, operation, "Success", slot, object, Search.Names.ANY)
                 .in(files(), record -> found.add(record.fields()));
         return found;
     }

@@ -9,6 +9,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import io.craton.hsm.ops.cluster.ApiClient.Reply;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
+import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills and restarts a node that leads a token's group, and checks the effect on applications, operators and
@@ -149,6 +151,27 @@ class KilledNodeIT {
         ConsoleBrowser.seen(dashboard.locator("[data-node=" + VICTIM + "]").getByText("unreachable"));
         ConsoleBrowser.seen(dashboard.locator("#tolerance").getByText("No further node may fail."));
         ConsoleBrowser.seen(dashboard.locator(".alerts").getByText(VICTIM));
+    }
+
+    @Test
+    @Order(WHILE_IT_IS_DOWN)
+    void anAuditorSeesWhoUsedAKeyOnTheOtherNodesAndThatOneIsMissing(@TempDir Path directory) {
+        AdminProgram admin = AdminProgram.demo(cluster, directory);
+        Path auditor = cluster.home().resolve("operators/auditor");
+        String asAuditor = " --certificate " + auditor + ".pem --private-key " + auditor + ".key";
+        await().atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
+            AdminProgram.Ended search = admin.run("audit search --key over-tls --application web --limit 5");
+            assertThat(search.out()).contains("127.0.0.1", "Sign").doesNotContain(" " + VICTIM + " ");
+            AdminProgram.Ended usage = admin.run("key usage over-tls --since 15m --verify" + asAuditor);
+            assertThat(usage.out())
+                    .as(usage.err())
+                    .containsPattern("web +Sign +[1-9].* 127.0.0.1")
+                    .contains("Verified: ");
+            assertThat(List.of(search, usage)).allSatisfy(ended -> {
+                assertThat(ended.err()).contains("Node " + VICTIM + " did not answer");
+                assertThat(ended.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+            });
+        });
     }
 
     @Test

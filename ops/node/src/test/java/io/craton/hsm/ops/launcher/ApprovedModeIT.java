@@ -229,7 +229,7 @@ class ApprovedModeIT {
     private List<JsonNode> found(String operation) throws IOException {
         List<JsonNode> found = new ArrayList<>();
         try (Stream<Path> logs = Files.list(commands.home().resolve("n1/data/audit"))) {
-            new Search(null, null, null, operation, null, null, null)
+            new Search(null, null, null, operation, null, null, null, Search.Names.ANY)
                     .in(logs.toList(), record -> found.add(record.fields()));
         }
         return found;

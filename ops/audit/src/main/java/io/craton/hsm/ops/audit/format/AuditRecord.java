@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +23,22 @@ import java.util.Optional;
  */
 public record AuditRecord(String line, JsonNode fields, Instant time, String operation, ObjectNode details) {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The end of the name of the detail with an object's label; see {@link #prefix}. */
+    public static final String LABEL = "_label";
+
+    /** The same for its CKA_ID. */
+    public static final String ID = "_id";
+
+    /** The detail with the label that a change gives to an object. */
+    public static final String NEW_LABEL = "new_label";
+
+    /**
+     * An object in a record. Its label and ID are empty if it has none, or if the record does not have them.
+     *
+     * @param role the detail that contains its handle
+     */
+    public record Named(String role, String handle, String label, String id) {}
 
     /** The details that contain object handles. */
     private static final List<String> OBJECTS =
@@ -61,7 +77,7 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
         return fields.path("sequence").asLong();
     }
 
-    /** An object with either {@code application}, {@code operator} and {@code source}, or {@code node}. */
+    /** An object with {@code application} and {@code name}, {@code operator}, or {@code node}. */
     public JsonNode actor() {
         return fields.path("actor");
     }
@@ -81,9 +97,89 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
 
     /** The handles of all objects that were used or created. */
     public List<String> objects() {
-        return OBJECTS.stream()
-                .flatMap(name -> Arrays.stream(details.path(name).asText().split(" ")))
-                .filter(handle -> !handle.isEmpty())
+        return namedObjects().stream().map(Named::handle).toList();
+    }
+
+    /** All objects that were used or created. The key that performed the operation is first. */
+    public List<Named> namedObjects() {
+        List<Named> all = new ArrayList<>();
+        for (String role : OBJECTS) {
+            String[] handles = details.path(role).asText().split(" ", -1);
+            for (int i = 0; i < handles.length && !handles[i].isEmpty(); i++) {
+                String prefix = prefix(role, i);
+                all.add(new Named(
+                        role,
+                        handles[i],
+                        details.path(prefix + LABEL).asText(),
+                        details.path(prefix + ID).asText()));
+            }
+        }
+        return all;
+    }
+
+    /** The start of the names of the details that describe one of the handles in the detail {@code role}. */
+    public static String prefix(String role, int index) {
+        return index == 0 ? role : role + "_" + (index + 1);
+    }
+
+    /** The label of the first object that has one; empty if none has. */
+    public String keyLabel() {
+        return namedObjects().stream()
+                .map(Named::label)
+                .filter(label -> !label.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Empty unless the operation sets a label. */
+    public String newLabel() {
+        return details.path(NEW_LABEL).asText();
+    }
+
+    /** Empty if no application acted, and in records of older versions. */
+    public String applicationName() {
+        return actor().path("name").asText();
+    }
+
+    /** The application or operator, or for older records the ID of the process. */
+    public String actorName() {
+        if (actor().has("operator")) {
+            return actor().path("operator").asText().isEmpty()
+                    ? "unknown"
+                    : actor().path("operator").asText();
+        }
+        return applicationName().isEmpty() ? actor().path("application").asText("the node") : applicationName();
+    }
+
+    /** The details for a table that has columns for {@link #token} and {@link #keyLabel}. */
+    public List<Map.Entry<String, JsonNode>> otherDetails() {
+        String label = keyLabel();
+        return details.properties().stream()
+                .filter(it ->
+                        !it.getKey().equals("fips_approved") && !it.getKey().equals("token"))
+                .filter(it -> !it.getKey().endsWith(LABEL)
+                        || it.getKey().equals(NEW_LABEL)
+                        || !it.getValue().asText().equals(label))
                 .toList();
+    }
+
+    /** The address or local user of the actor; empty if the record has none. */
+    public String source() {
+        return actor().path("source").asText();
+    }
+
+    /** The source if it is an IP address, otherwise empty. */
+    String address() {
+        return source().matches("[0-9.]+|[0-9a-fA-F.]*:[0-9a-fA-F:.]*(%.+)?") ? source() : "";
+    }
+
+    /** The slot number, or -1. */
+    public int slot() {
+        return details.path("slot").asInt(-1);
+    }
+
+    /** The label of the token; empty if the record has none. */
+    public String token() {
+        return details.path("token").asText();
     }
 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.audit.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.audit.Printable;
 import java.util.StringJoiner;
 
 /**
@@ -26,23 +26,26 @@ final class CefEvent {
         event.put("externalId", Long.toString(record.sequence()));
         event.put("outcome", record.succeeded() ? "success" : "failure");
         event.put("reason", record.succeeded() ? "" : record.result());
-        event.actor(record.actor());
+        event.actor(record);
         event.custom("cn1", "slot", record.details().path("slot").asText());
         event.custom("cs1", "mechanism", record.details().path("mechanism").asText());
         event.custom("cs2", "objects", String.join(" ", record.objects()));
         event.custom("cs3", "request", record.request());
         event.custom(
                 "cs4", "fips_approved", record.details().path("fips_approved").asText());
+        event.custom("cs5", "token", Printable.of(record.token()));
+        event.custom("cs6", "key", Printable.of(record.keyLabel()));
         event.put("rawEvent", record.line());
         return "CEF:0|Craton|Craton HSM|" + FORM + "|" + name + "|" + name + "|" + (record.succeeded() ? LOW : MEDIUM)
                 + "|" + event.extension;
     }
 
     /** The CEF dictionary has a standard field for IPv4 addresses; IPv6 addresses need a custom field. */
-    private void actor(JsonNode actor) {
-        put("suid", actor.path("application").asText());
-        put("suser", actor.path("operator").asText());
-        String source = actor.path("source").asText();
+    private void actor(AuditRecord record) {
+        put("suid", record.actor().path("application").asText());
+        put("sproc", Printable.of(record.applicationName()));
+        put("suser", record.actor().path("operator").asText(record.address().isEmpty() ? record.source() : ""));
+        String source = record.address();
         if (source.contains(":")) {
             custom("c6a2", "Source IPv6 Address", source);
         } else {

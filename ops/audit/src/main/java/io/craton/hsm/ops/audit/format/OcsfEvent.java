@@ -94,15 +94,18 @@ final class OcsfEvent {
                 .put("status_code", record.result());
         event.set("metadata", metadata(record));
         event.set("actor", actor(record.actor(), record.node()));
-        event.set("src_endpoint", source(record.actor(), record.node()));
+        event.set("src_endpoint", source(record));
         event.putObject("dst_endpoint").put("hostname", record.node());
         if (kind.isAuthentication()) {
             event.set("user", subject(record));
         } else {
             event.set("api", api(record));
             ArrayNode resources = event.putArray("resources");
-            record.objects()
-                    .forEach(object -> resources.addObject().put("uid", object).put("type", "object"));
+            record.namedObjects()
+                    .forEach(object -> putUnlessEmpty(
+                            resources.addObject().put("uid", object.handle()).put("type", "object"),
+                            "name",
+                            object.label()));
         }
         event.set("unmapped", record.details());
         return event.put("raw_data", record.line());
@@ -125,6 +128,7 @@ final class OcsfEvent {
         ObjectNode who = JsonNodeFactory.instance.objectNode();
         if (actor.has("application")) {
             who.putObject("process").put("uid", actor.path("application").asText());
+            putUnlessEmpty(who, "app_name", actor.path("name").asText());
         } else if (actor.has("operator")) {
             who.set("user", user(actor.path("operator").asText()));
         } else {
@@ -137,15 +141,23 @@ final class OcsfEvent {
         return JsonNodeFactory.instance.objectNode().put("name", name.isEmpty() ? "unknown" : name);
     }
 
-    /** The log records an application's ID, but not its address. */
-    private static ObjectNode source(JsonNode actor, String node) {
+    private static ObjectNode source(AuditRecord record) {
         ObjectNode source = JsonNodeFactory.instance.objectNode();
-        if (actor.has("application")) {
-            return source.put("svc_name", "pkcs11")
-                    .put("uid", actor.path("application").asText());
+        String address = record.address();
+        if (record.actor().has("application")) {
+            source.put("svc_name", "pkcs11")
+                    .put("uid", record.actor().path("application").asText());
+        } else if (address.isEmpty()) {
+            source.put("hostname", record.node());
         }
-        String address = actor.path("source").asText();
-        return address.isEmpty() ? source.put("hostname", node) : source.put("ip", address);
+        putUnlessEmpty(source, address.isEmpty() ? "name" : "ip", record.source());
+        return source;
+    }
+
+    private static void putUnlessEmpty(ObjectNode object, String name, String value) {
+        if (!value.isEmpty()) {
+            object.put(name, value);
+        }
     }
 
     /** The user who logs in: an operator, or one of a token's two roles. */

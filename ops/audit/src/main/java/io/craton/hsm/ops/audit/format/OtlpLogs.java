@@ -30,9 +30,12 @@ public final class OtlpLogs {
         ArrayNode attributes = add(record.time(), record.operation(), record.line());
         put(attributes, "craton.sequence", Long.toString(record.sequence()));
         put(attributes, "craton.application", actor.path("application").asText());
+        put(attributes, "craton.application_name", record.applicationName());
         put(attributes, "user.name", actor.path("operator").asText());
         put(attributes, "client.address", actor.path("source").asText());
         put(attributes, "craton.slot", record.details().path("slot").asText());
+        put(attributes, "craton.token", record.token());
+        put(attributes, "craton.key", record.keyLabel());
         put(attributes, "craton.mechanism", record.details().path("mechanism").asText());
         put(attributes, "craton.objects", String.join(" ", record.objects()));
         put(attributes, "error.type", record.succeeded() ? "" : record.result());

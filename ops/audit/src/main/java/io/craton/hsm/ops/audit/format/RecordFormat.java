@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.audit.format;
 
+import io.craton.hsm.core.audit.Printable;
+
 /**
  * Export formats, one line per record. Every format includes the unmodified record, so the hash chain can be verified.
  */
@@ -22,9 +24,26 @@ public enum RecordFormat {
     ocsf {
         @Override
         public String text(AuditRecord record) {
-            return OcsfEvent.of(record).toString();
+            return Printable.of(OcsfEvent.of(record).toString());
+        }
+    },
+    /** Comma-separated values with the names in columns of their own. */
+    csv {
+        @Override
+        public String text(AuditRecord record) {
+            return CsvRow.of(record);
+        }
+
+        @Override
+        public String header() {
+            return CsvRow.HEADER + "\n";
         }
     };
+
+    /** The text before the first record, with its line terminator; empty for most formats. */
+    public String header() {
+        return "";
+    }
 
     /** Formats the record as one line, without a terminator. */
     public abstract String text(AuditRecord record);

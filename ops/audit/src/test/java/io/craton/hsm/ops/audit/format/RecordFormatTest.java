@@ -8,6 +8,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -30,7 +31,7 @@ class RecordFormatTest {
 
     private static AuditRecord signature() {
         return record(
-                new Actor.Application(APPLICATION),
+                new Actor.Application(APPLICATION, Caller.NODE),
                 Act.of(
                         "Sign",
                         Act.detail("mechanism", "ECDSA"),
@@ -103,7 +104,7 @@ class RecordFormatTest {
     @Test
     void ocsfHasLoginsAsAuthentication() throws Exception {
         JsonNode login = ocsf(record(
-                new Actor.Application(APPLICATION),
+                new Actor.Application(APPLICATION, Caller.NODE),
                 Act.of("Login", Act.detail("role", Role.SECURITY_OFFICER)),
                 "PIN_INCORRECT",
                 "1"));

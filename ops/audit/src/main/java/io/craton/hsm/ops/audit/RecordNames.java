@@ -1,0 +1,79 @@
+package io.craton.hsm.ops.audit;
+
+import io.craton.hsm.actors.Call;
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.Act.Detail;
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.ops.audit.format.AuditRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Adds names to the details of a record: the token's label after the slot, and each object's label and ID after its
+ * handle. Thread-safe.
+ *
+ * @param tokens returns the label of a token; empty if it is not known
+ * @param withKeyLabels whether the labels and IDs of objects may be written to the log
+ */
+public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels) {
+    /** The value of a detail that lists several objects. */
+    record Handles(List<ObjectHandle> objects) {
+        @Override
+        public String toString() {
+            return objects.stream()
+                    .map(object -> Long.toUnsignedString(object.value()))
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    Act add(Call call, Act act) {
+        List<Detail> all = new ArrayList<>(act.details().size() + 3);
+        for (Detail detail : act.details()) {
+            all.add(detail);
+            if (detail.value() instanceof ObjectHandle handle) {
+                add(all, call, detail.name(), handle);
+            } else if (detail.value() instanceof Handles(List<ObjectHandle> objects)) {
+                for (int i = 0; i < objects.size(); i++) {
+                    add(all, call, AuditRecord.prefix(detail.name(), i), objects.get(i));
+                }
+            } else if (detail.value() instanceof Integer slot && detail.name().equals("slot")) {
+                add(all, "token", tokens.apply(new SlotId(slot)));
+            }
+        }
+        return new Act(act.name(), all, act.approved());
+    }
+
+    /** The label and ID that a change gives to an object. A label that is removed appears as an empty value. */
+    List<Detail> changedBy(Attributes changes) {
+        List<Detail> details = new ArrayList<>();
+        ObjectName name = ObjectName.of(changes);
+        if (withKeyLabels && changes.has(AttributeType.LABEL)) {
+            details.add(Act.detail(AuditRecord.NEW_LABEL, name.label()));
+        }
+        if (withKeyLabels && changes.has(AttributeType.ID)) {
+            details.add(Act.detail("new_id", name.id()));
+        }
+        return details;
+    }
+
+    private void add(List<Detail> all, Call call, String prefix, ObjectHandle handle) {
+        if (withKeyLabels) {
+            call.names().of(handle).ifPresent(name -> {
+                add(all, prefix + AuditRecord.LABEL, name.label());
+                add(all, prefix + AuditRecord.ID, name.id());
+            });
+        }
+    }
+
+    private static void add(List<Detail> all, String name, String value) {
+        if (!value.isEmpty()) {
+            all.add(Act.detail(name, value));
+        }
+    }
+}
