@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,15 @@ final class PermissionTableTest {
                 + ":-:|".repeat(Role.values().length) + "\n";
         String rows =
                 Arrays.stream(Permission.values()).map(PermissionTableTest::row).collect(Collectors.joining());
-        assertThat(Files.readString(Path.of("../docs/operate/sign-in.md"))).contains(header + rows);
+        Path page = Path.of("../docs/operate/sign-in.md");
+        if (Boolean.getBoolean("craton.golden.update")) {
+            Files.writeString(
+                    page,
+                    Files.readString(page)
+                            .replaceFirst(
+                                    "\\| What \\| viewer.*\n(\\|.*\n)+", Matcher.quoteReplacement(header + rows)));
+        }
+        assertThat(Files.readString(page)).contains(header + rows);
     }
 
     private static String row(Permission permission) {

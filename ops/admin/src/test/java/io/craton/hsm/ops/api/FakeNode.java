@@ -10,6 +10,7 @@ import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.util.List;
@@ -22,7 +23,8 @@ public record FakeNode(
         Optional<OperatorSignInService> operators,
         NodeDescription self,
         AuditLogService audit,
-        Optional<ApprovalService> approvals)
+        Optional<ApprovalService> approvals,
+        Optional<OperatorSettingsService> operatorSettings)
         implements NodeAccess {
     /** A node without an approval service. */
     public FakeNode(
@@ -31,7 +33,7 @@ public record FakeNode(
             Optional<OperatorSignInService> operators,
             NodeDescription self,
             AuditLogService audit) {
-        this(admin, hsm, operators, self, audit, Optional.empty());
+        this(admin, hsm, operators, self, audit, Optional.empty(), Optional.empty());
     }
 
     /** A node whose serving part is restarting. */
@@ -58,14 +60,20 @@ public record FakeNode(
     }
 
     /** A node that has only the sign-in and approval services. */
-    static NodeAccess with(OperatorSignInService operators, ApprovalService approvals) {
+    static FakeNode with(OperatorSignInService operators, ApprovalService approvals) {
         return new FakeNode(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(operators),
                 AWAY.self(),
                 AWAY.audit(),
-                Optional.of(approvals));
+                Optional.of(approvals),
+                Optional.empty());
+    }
+
+    /** This node with operator settings. */
+    public FakeNode with(OperatorSettingsService settings) {
+        return new FakeNode(admin, hsm, operators, self, audit, approvals, Optional.of(settings));
     }
 
     @Override

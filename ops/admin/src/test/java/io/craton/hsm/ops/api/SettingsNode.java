@@ -21,7 +21,6 @@ import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.cert.X509Certificate;
@@ -29,7 +28,6 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A node with the real services for operator settings, sign-in and approvals, on replicated states in memory. */
 final class SettingsNode implements AutoCloseable {
@@ -61,19 +59,10 @@ final class SettingsNode implements AutoCloseable {
         certificates = CertificateProvider.of(configuration.admin().orElseThrow(), settings.lastKnown());
         routes = Api.routes(
                 configuration,
-                access(FakeNode.with(signIn, approvals)),
+                FakeNode.with(signIn, approvals).with(settings),
                 sessions,
                 () -> new Route.Text("text/plain", ""),
                 "test");
-    }
-
-    private NodeAccess access(NodeAccess node) {
-        return (NodeAccess) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {NodeAccess.class},
-                (_, method, arguments) -> method.getName().equals("operatorSettings")
-                        ? Optional.of(settings)
-                        : method.invoke(node, arguments));
     }
 
     /** The holder of a certificate with these organisational units, with the roles that they have now. */

@@ -3,6 +3,9 @@ package io.craton.hsm.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.ldap.Ldif;
 import io.craton.hsm.auth.ldap.Slapd;
@@ -19,6 +22,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.management.MBeanServerConnection;
 import javax.management.remote.JMXConnector;
@@ -45,19 +49,21 @@ class OperatorSettingsIT {
     private static TestCluster cluster;
     private static AdminProgram admin;
     private static Slapd slapd;
+    private static Path authorities;
     private static String addProvider;
 
     @BeforeAll
     static void start() throws Exception {
         TestPki pki = new TestPki(directory, "ldap");
+        authorities = pki.file("ca.pem");
         slapd = new Slapd(
                 directory.resolve("slapd"),
                 pki,
                 Ldif.directory(0) + Ldif.person("bob", "") + Ldif.group("readers", "uid=bob,ou=people"));
-        addProvider = "operator provider ldap corp --servers 127.0.0.1:" + slapd.tlsPort() + " --authorities "
-                + pki.file("ca.pem")
-                + " --account-dn cn=hsm,dc=example,dc=com --people-base ou=people,dc=example,dc=com --object-class inetOrgPerson"
-                + " --groups-base ou=groups,dc=example,dc=com --secret-file ";
+        addProvider =
+                "operator provider ldap corp --servers 127.0.0.1:" + slapd.tlsPort() + " --authorities " + authorities
+                        + " --account-dn cn=hsm,dc=example,dc=com --people-base ou=people,dc=example,dc=com --object-class inetOrgPerson"
+                        + " --groups-base ou=groups,dc=example,dc=com --secret-file ";
         cluster = TestCluster.up(3);
         admin = AdminProgram.demo(cluster, directory);
         await(() -> assertThat(admin.json("operator policy").path("replicated").asBoolean())
@@ -167,6 +173,76 @@ class OperatorSettingsIT {
 
     @Test
     @Tag("long")
+    void aSecurityOfficerManagesOperatorsInTheConsole() throws Exception {
+        try (ConsoleBrowser browser = new ConsoleBrowser(cluster);
+                BrowserContext context = browser.operator("n1");
+                ApiClient second = ApiClient.anonymous(cluster.home(), "n2")) {
+            Page page = browser.signIn(context, "n1");
+            page.navigate(browser.url("n1") + "/operators/providers");
+            submit(
+                    page,
+                    "Add LDAP directory",
+                    "The connection test failed",
+                    Map.of(
+                            "provider",
+                            "corp",
+                            "servers",
+                            "127.0.0.1:" + slapd.tlsPort(),
+                            "accountDn",
+                            "cn=hsm,dc=example,dc=com",
+                            "peopleBase",
+                            "ou=people,dc=example,dc=com",
+                            "groupsBase",
+                            "ou=groups,dc=example,dc=com",
+                            "authorities",
+                            Files.readString(authorities),
+                            "secret",
+                            "wrong"));
+            page.fill("dialog[open] [name=secret]", "service");
+            page.click("dialog[open] button[type=submit]");
+            ConsoleBrowser.seen(page.getByText("Provider corp added"));
+            page.getByLabel("Actions for corp").click();
+            submit(page, "Change corp", "Provider corp changed", Map.of("groupsBase", "dc=example,dc=com"));
+
+            page.navigate(browser.url("n1") + "/operators/roles");
+            open(page, "Grant roles");
+            page.selectOption("dialog[open] [name=provider]", "corp");
+            page.check("dialog[open] [value=viewer]");
+            fill(page, "now has the role viewer", Map.of("assignee", "cn=readers,ou=groups,dc=example,dc=com"));
+            assertThat(signInAsBob(second)).isNotEmpty();
+            page.getByLabel("Actions for cn=readers").click();
+            submit(page, "Revoke roles from cn=readers", "now has no roles", Map.of());
+
+            page.navigate(browser.url("n1") + "/operators/rules");
+            submit(page, "Change sign-in policy", "after 20 minutes without use or", Map.of("idleMinutes", "20"));
+            open(page, "Require approval");
+            page.selectOption("dialog[open] [name=operation]", "node.remove");
+            fill(page, "node.remove now needs 1 approval", Map.of());
+            page.getByLabel("Actions for node.remove").click();
+            submit(page, "Remove rule", "Waiting for 1 more approval", Map.of());
+        } finally {
+            admin.run("operator provider remove corp --yes");
+        }
+    }
+
+    private static void open(Page page, String button) {
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button))
+                .click();
+    }
+
+    private static void submit(Page page, String button, String result, Map<String, String> fields) {
+        open(page, button);
+        fill(page, result, fields);
+    }
+
+    private static void fill(Page page, String result, Map<String, String> fields) {
+        fields.forEach((name, value) -> page.fill("dialog[open] [name=" + name + "]", value));
+        page.click("dialog[open] button[type=submit]");
+        ConsoleBrowser.seen(page.getByText(result));
+    }
+
+    @Test
+    @Tag("long")
     void settingsSurviveANewClusterKeyAChangedFileAndTheLossOfTheMajority() throws Exception {
         addDirectory();
         admin.done("operator grant auditor --name demo-reader");
@@ -187,7 +263,7 @@ class OperatorSettingsIT {
         try (ApiClient second = ApiClient.anonymous(cluster.home(), "n2");
                 ApiClient reader = ApiClient.operator(cluster.home(), "n2", "demo-reader")) {
             assertThat(signInAsBob(second)).isNotEmpty();
-            assertThat(reader.get("/api/v1/configuration").at("/approvals")).isEmpty();
+            assertThat(reader.get("/api/v1/configuration").body()).doesNotContain("operator.unlock");
             assertThat(cluster.log("n2")).containsOnlyOnce("ignoring admin.operators.roles, sign-in and approvals");
             assertThat(cluster.log("n1")).doesNotContain("ignoring admin.operators.roles");
             cluster.signal("n1", "KILL");

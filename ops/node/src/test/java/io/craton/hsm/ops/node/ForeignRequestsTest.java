@@ -16,9 +16,12 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
+import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.api.FakeNode;
 import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.operators.TestSignInService;
 import io.grpc.Server;
@@ -86,23 +89,26 @@ class ForeignRequestsTest {
                 new ClientCertificate(PemFiles.certificates(olga.certificate())), new SourceAddress("127.0.0.1"));
         cookie = "__Host-craton-console=" + ((SignIn.Accepted) signedIn).token().text();
         String roles = Stream.of(Role.values()).map(Role::label).collect(Collectors.joining(", "));
+        NodeConfiguration configuration = new NodeFiles(directory.resolve(""))
+                .with("admin.port", port())
+                .with("admin.console.port", port())
+                .with("admin.health.port", port())
+                .with("grpc.port", port())
+                .with("admin.operators.authorities", "operators.pem")
+                .with("admin.operators.revocation-lists", "[operators.crl]")
+                .with("admin.operators.roles", "[{group = \"subject=CN=olga\", roles = [" + roles + "]}]")
+                .load();
         endpoint = AdminEndpoint.start(
-                new NodeFiles(directory.resolve(""))
-                        .with("admin.port", port())
-                        .with("admin.console.port", port())
-                        .with("admin.health.port", port())
-                        .with("grpc.port", port())
-                        .with("admin.operators.authorities", "operators.pem")
-                        .with("admin.operators.revocation-lists", "[operators.crl]")
-                        .with("admin.operators.roles", "[{group = \"subject=CN=olga\", roles = [" + roles + "]}]")
-                        .load(),
+                configuration,
                 TestAuthority.foreign(new TlsFiles(operators.certificate(), node.certificate(), node.privateKey())),
                 new FakeNode(
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(service),
-                        FakeNode.AWAY.self(),
-                        MemoryTrail.service()),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(service),
+                                FakeNode.AWAY.self(),
+                                MemoryTrail.service())
+                        .with(new OperatorSettingsService(
+                                configuration, ClusterKey.of(new byte[ClusterKey.BYTES]), trail.operators())),
                 trail.operators());
     }
 
