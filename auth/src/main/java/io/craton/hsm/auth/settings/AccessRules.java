@@ -69,8 +69,9 @@ public final class AccessRules {
                         session.seenMillis()));
     }
 
-    private Optional<Operator> revised(Operator operator) {
-        if (operator.id().equals(BreakGlass.ID)) {
+    /** The operator with the roles that they have now; empty if they are no longer allowed to be signed in. */
+    public Optional<Operator> revised(Operator operator) {
+        if (revision() == 0 || operator.id().equals(BreakGlass.ID)) {
             return Optional.of(operator);
         }
         Membership groups = operator.groups();

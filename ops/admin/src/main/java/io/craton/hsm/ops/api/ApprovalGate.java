@@ -45,13 +45,22 @@ final class ApprovalGate {
 
     /** Returns the route with the approval check added, if its operation supports approval. */
     <Q extends Record, R> Route<Q, R> before(Route<Q, R> route) {
+        if (route.operation() == AdminOperation.APPROVAL_APPROVE) {
+            return route.handledBy(
+                    call -> confirmed(route, call).then(_ -> route.handler().handle(call)));
+        }
         if (!route.operation().supportsApproval()) {
             return route;
         }
-        return route.handledBy(call -> {
+        return route.handledBy(call -> confirmed(route, call).then(_ -> {
             int needed = needed(route, call);
             return needed == 0 ? route.handler().handle(call) : handle(route, needed, call);
-        });
+        }));
+    }
+
+    private RouteResult<Operator> confirmed(Route<?, ?> route, ApiCall<?> call) {
+        return SettingsRoutes.confirmed(
+                node, call.caller(), route.operation().permission().orElseThrow());
     }
 
     private int needed(Route<?, ?> route, ApiCall<?> call) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
@@ -14,6 +16,7 @@ import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -43,6 +46,10 @@ final class SettingsRoutes {
         /** Has no side effects, because it also runs to describe the change, and again after a concurrent change. */
         Edit edit(OperatorSettings now, ApiCall<Q> call);
     }
+
+    /** The permissions for changes that operators need on a node without a majority, such as a backup. */
+    private static final Set<Permission> WITHOUT_MAJORITY =
+            Set.of(Permission.OPERATE_NODES, Permission.MAKE_BACKUP, Permission.VERIFY_AUDIT);
 
     private final NodeAccess node;
 
@@ -113,6 +120,26 @@ final class SettingsRoutes {
                         "Too few operators would be left to approve " + operation.id()
                                 + ". Add approvers or change that rule first.");
             }
+        }
+    }
+
+    /**
+     * Checks a caller against the latest settings. A node that was down or cut off may have admitted them under older
+     * ones, and must not make their change as soon as it has a majority again.
+     */
+    static RouteResult<Operator> confirmed(NodeAccess node, Operator caller, Permission permission) {
+        if (WITHOUT_MAJORITY.contains(permission)) {
+            return RouteResult.of(caller);
+        }
+        try {
+            return node.operatorSettings()
+                    .map(service -> service.latest().revised(caller))
+                    .orElse(Optional.of(caller))
+                    .filter(operator -> operator.may(permission))
+                    .map(RouteResult::of)
+                    .orElseGet(() -> RouteResult.refused(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission)));
+        } catch (OperatorStateUnavailableException e) {
+            return RouteResult.refused(ProblemKind.UNAVAILABLE, "Nothing was changed: " + e.getMessage() + ".");
         }
     }
 

@@ -67,10 +67,19 @@ public final class AgreedSettings implements SettingsStore {
     }
 
     @Override
-    public OperatorSettings change(UnaryOperator<OperatorSettings> edit) {
+    public OperatorSettings latest() {
         try {
-            // An edit that throws must have seen the latest settings, not those that this node read last.
-            var _ = state.read(CHANGE_TIMEOUT);
+            return state.refresh(CHANGE_TIMEOUT);
+        } catch (AgreedState.UnavailableException e) {
+            throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    @Override
+    public OperatorSettings change(UnaryOperator<OperatorSettings> edit) {
+        // An edit that throws must have seen the latest settings, not those that this node read last.
+        var _ = latest();
+        try {
             return state.change(CHANGE_TIMEOUT, now -> {
                 OperatorSettings next = edit.apply(now);
                 return new AgreedState.Change<>(next.equals(now) ? List.of() : List.of(new Replaced(next)), next);

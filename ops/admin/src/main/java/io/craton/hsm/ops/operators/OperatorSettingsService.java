@@ -117,6 +117,26 @@ public final class OperatorSettingsService {
         return rules;
     }
 
+    /**
+     * The settings with every acknowledged change, even if this node's replica lags or was cut off.
+     *
+     * @throws OperatorStateUnavailableException if the settings are replicated and cannot be read
+     */
+    public AccessRules latest() {
+        if (current().revision() > 0) {
+            adopt(requireStore().latest());
+        }
+        return rules;
+    }
+
+    private SettingsStore requireStore() {
+        SettingsStore agreed = store;
+        if (agreed == null) {
+            throw unavailable("this node is starting or rejoining the cluster");
+        }
+        return agreed;
+    }
+
     /** The settings that this node read last. Does not block. */
     public AccessRules lastKnown() {
         return rules;
@@ -189,10 +209,7 @@ public final class OperatorSettingsService {
      * @throws OperatorStateUnavailableException if the settings cannot be changed now
      */
     public boolean change(UnaryOperator<OperatorSettings> edit) {
-        SettingsStore agreed = store;
-        if (agreed == null) {
-            throw unavailable("this node is starting or rejoining the cluster");
-        }
+        SettingsStore agreed = requireStore();
         OperatorSettings recent = agreed.recent()
                 .orElseThrow(() -> unavailable("the cluster is below feature level " + Feature.OPERATOR_SETTINGS.level()
                         + ", so the configuration files still apply; run 'craton-admin cluster upgrade'"));

@@ -12,6 +12,9 @@ public interface SettingsStore {
     /** The settings as of this node's replica, usually without asking another node. Empty if the cluster's level is too low. */
     Optional<OperatorSettings> recent();
 
+    /** The settings with every change that any node has acknowledged. Call this only if {@link #recent} has any. */
+    OperatorSettings latest();
+
     /**
      * Commits the result of {@code edit}, unless it is unchanged, and returns it.
      *

@@ -12,6 +12,7 @@ import static io.craton.hsm.core.admin.AdminOperation.ROLE_REVOKE;
 import static io.craton.hsm.core.admin.AdminOperation.SIGN_IN_POLICY_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,10 +171,15 @@ class OperatorSettingsTest {
     @Test
     void noOneApprovesAChangeToTheirOwnProvider() throws IOException {
         done(node.post(olga(), PROVIDER_SET, directory()));
+        done(node.post(
+                olga(), ROLE_GRANT, "{'provider':'corp','name':'carl','roles':['approver','security-officer']}"));
         require("provider.remove", 1);
         refused(node.post(olga(), PROVIDER_REMOVE, "{'provider':'corp'}"), 202, "");
-        Operator carl =
-                new Operator(new OperatorId("corp", "carl"), anne().operator().roles(), Operator.SecondFactorUse.SHOWN);
+        Operator carl = new Operator(
+                new OperatorId("corp", "carl"),
+                Set.of(Role.APPROVER, Role.SECURITY_OFFICER),
+                Operator.SecondFactorUse.SHOWN,
+                new Membership(node.settings.current().revision(), Set.of(), true));
         refused(node.approve(new Caller(carl, "192.0.2.3")), 403, "your own access");
         done(node.approve(anne()));
         assertThat(node.signIn.providers()).containsExactly("local");
@@ -320,6 +327,19 @@ class OperatorSettingsTest {
             assertThat(node.settings.current().settings().approvals()).isEmpty();
         }
         refused(node.post(anne(), ROLE_GRANT, roles("name", "vera", "viewer")), 503, "no majority");
+    }
+
+    @Test
+    void aNodeThatLagsMakesNoChangeUnderOlderSettings() {
+        store.lagging = node.settings.current().settings();
+        store.change(now -> now.withRoles(now.group("certificate", "ou=officers"), Set.of(Role.VIEWER))
+                .withApprovers(AdminOperation.OPERATOR_UNLOCK, 1)
+                .next());
+        Caller olga = olga();
+        assertThat(olga.operator().roles()).containsOnly(Role.SECURITY_OFFICER);
+        String subject = "{'provider':'certificate','name':'vera'}";
+        refused(node.post(olga, AdminOperation.OPERATOR_UNLOCK, subject), 403, "security-officer");
+        refused(node.post(anne(), AdminOperation.OPERATOR_UNLOCK, subject), 202, "");
     }
 
     @Test
