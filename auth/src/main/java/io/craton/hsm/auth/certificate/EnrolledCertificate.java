@@ -1,0 +1,89 @@
+package io.craton.hsm.auth.certificate;
+
+import io.craton.hsm.auth.Identity;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A self-signed certificate that the cluster trusts by its fingerprint.
+ *
+ * @param fingerprint the SHA-256 of its encoding
+ * @param serial in lower-case hexadecimal, without leading zeros
+ * @param groups as for a certificate of a CA; sorted
+ */
+public record EnrolledCertificate(
+        Octets fingerprint,
+        String name,
+        String serial,
+        List<String> groups,
+        long notAfterMillis,
+        OperatorId createdBy,
+        long createdMillis,
+        boolean revoked) {
+    public static final Duration MAX_LIFETIME = Duration.ofDays(825);
+    static final int MAX_SUBJECT_BYTES = 256;
+
+    public EnrolledCertificate {
+        groups = List.copyOf(groups);
+    }
+
+    /** @throws CertificateException with the reason, if an operator could not or must not sign in with it */
+    public static EnrolledCertificate of(X509Certificate certificate, OperatorId by, long nowMillis)
+            throws CertificateException {
+        CertificateAuthenticator.requireClientUse(certificate);
+        try {
+            certificate.verify(certificate.getPublicKey());
+        } catch (GeneralSecurityException e) {
+            throw new CertificateException("it is not signed with its own key", e);
+        }
+        long notAfter = certificate.getNotAfter().getTime();
+        if (notAfter <= nowMillis || notAfter - nowMillis > MAX_LIFETIME.toMillis()) {
+            throw new CertificateException("it must expire within the next " + MAX_LIFETIME.toDays() + " days");
+        }
+        String subject = certificate.getSubjectX500Principal().getName();
+        if (subject.getBytes(StandardCharsets.UTF_8).length > MAX_SUBJECT_BYTES || !OperatorId.isName(subject)) {
+            throw new CertificateException(
+                    "its subject must have at most " + MAX_SUBJECT_BYTES + " bytes and no control characters");
+        }
+        String serial = certificate.getSerialNumber().toString(16);
+        if (!CertificateRevocation.isSerial(serial)) {
+            throw new CertificateException("its serial number must be positive and have at most 20 bytes");
+        }
+        SubjectNames names = SubjectNames.of(certificate);
+        List<String> groups = names.groups().stream().sorted().toList();
+        return new EnrolledCertificate(fingerprint(certificate), names.commonName(), serial, groups, notAfter, by, nowMillis, false);
+    }
+
+    static Octets fingerprint(X509Certificate certificate) {
+        try {
+            return Octets.wrap(Sha256.newDigest().digest(certificate.getEncoded()));
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a parsed certificate has an encoding", e);
+        }
+    }
+
+    public OperatorId holder() {
+        return new OperatorId(OperatorId.CERTIFICATE, name);
+    }
+
+    public Identity identity() {
+        return Identity.of(holder(), Set.copyOf(groups));
+    }
+
+    public boolean isValid(long atMillis) {
+        return !revoked && atMillis <= notAfterMillis;
+    }
+
+    EnrolledCertificate asRevoked() {
+        return new EnrolledCertificate(fingerprint, name, serial, groups, notAfterMillis, createdBy, createdMillis, true);
+    }
+}

@@ -1,0 +1,102 @@
+package io.craton.hsm.core.tls;
+
+import java.io.ByteArrayInputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** Trusts individual client certificates in addition to those of the CAs. Thread-safe. */
+public final class EnrolledClients extends X509ExtendedTrustManager {
+    /** The issuer to write into such a certificate. Browsers offer only certificates of an issuer that the server names. */
+    public static final String ISSUER = "CN=Craton HSM enrolled operators";
+
+    /** Carries {@link #ISSUER} into the handshake, because the JDK takes the names from certificates. Nothing trusts it. */
+    private static final X509Certificate ISSUER_NAME = parse("""
+            -----BEGIN CERTIFICATE-----
+            MIIBpDCCAUqgAwIBAgIUTk9vmUP5yegXLi5XqAmnQEi/ny0wCgYIKoZIzj0EAwIw
+            KDEmMCQGA1UEAwwdQ3JhdG9uIEhTTSBlbnJvbGxlZCBvcGVyYXRvcnMwIBcNMjYx
+            MjI2MDk0ODU5WhgPMjEyNjEyMDIwOTQ4NTlaMCgxJjAkBgNVBAMMHUNyYXRvbiBI
+            U00gZW5yb2xsZWQgb3BlcmF0b3JzMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE
+            FmbCglXxhQESIap0+5uRrj3CL+f/RPmRLLUt6nMGXP6PX75CFX68oaCdy4KKv2u+
+            mw/tZNvVE5ebO8bi4OkONqNQME4wHQYDVR0OBBYEFCRiKzj7u3WRXEvpcp4NtwLI
+            jtRaMB8GA1UdIwQYMBaAFCRiKzj7u3WRXEvpcp4NtwLIjtRaMAwGA1UdEwEB/wQC
+            MAAwCgYIKoZIzj0EAwIDSAAwRQIgC5JDg4VMxUCjZUMfnplarWbTBm1h2tHdFsuy
+            dz/DRqUCIQCrh3aueC5veIw7Lb0iIHt9upzFz45swLrs06Qa9nl2NQ==
+            -----END CERTIFICATE-----
+            """);
+
+    private final X509ExtendedTrustManager authorities;
+    private final Predicate<X509Certificate> isEnrolled;
+
+    EnrolledClients(X509ExtendedTrustManager authorities, Predicate<X509Certificate> isEnrolled) {
+        this.authorities = authorities;
+        this.isEnrolled = isEnrolled;
+    }
+
+    private static X509Certificate parse(String pem) {
+        try {
+            return (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+        } catch (CertificateException e) {
+            throw new IllegalStateException("the built-in certificate is invalid", e);
+        }
+    }
+
+    private interface ChainCheck {
+        void run() throws CertificateException;
+    }
+
+    private void check(X509Certificate[] chain, ChainCheck byAuthorities) throws CertificateException {
+        try {
+            byAuthorities.run();
+        } catch (CertificateException e) {
+            if (!isEnrolled.test(chain[0])) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        check(chain, () -> authorities.checkClientTrusted(chain, authType));
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        check(chain, () -> authorities.checkClientTrusted(chain, authType, socket));
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+        check(chain, () -> authorities.checkClientTrusted(chain, authType, engine));
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        authorities.checkServerTrusted(chain, authType);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        authorities.checkServerTrusted(chain, authType, socket);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+        authorities.checkServerTrusted(chain, authType, engine);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        X509Certificate[] issuers = authorities.getAcceptedIssuers();
+        X509Certificate[] all = Arrays.copyOf(issuers, issuers.length + 1);
+        all[issuers.length] = ISSUER_NAME;
+        return all;
+    }
+}

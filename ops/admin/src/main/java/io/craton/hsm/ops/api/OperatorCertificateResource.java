@@ -1,0 +1,231 @@
+package io.craton.hsm.ops.api;
+
+import static io.craton.hsm.ops.api.ChangeSummary.quote;
+
+import io.craton.hsm.actors.agreed.AgreedState.Change;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.certificate.CertificateEvent;
+import io.craton.hsm.auth.certificate.CertificateRegistry;
+import io.craton.hsm.auth.certificate.CertificateRevocation;
+import io.craton.hsm.auth.certificate.EnrolledCertificate;
+import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.OperatorResource.ActionResult;
+import io.craton.hsm.ops.api.Route.Nothing;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Enrols, revokes and lists the certificates of operators. */
+final class OperatorCertificateResource {
+    private static final int MAX_PEM_CHARS = 8_192;
+
+    /**
+     * @param name the common name in the certificate
+     * @param certificate self-signed, in PEM format, without its private key
+     */
+    record CertificateEnrolment(String name, @Route.Digested String certificate) implements Route.OnRecord {}
+
+    /** @param serial in hexadecimal; without it, all certificates that the operator has now are revoked */
+    record RevocationRequest(String name, @Nullable String serial) implements Route.OnRecord {}
+
+    /**
+     * @param fingerprint the SHA-256 of the certificate
+     * @param state {@code valid}, {@code expired} or {@code revoked}
+     */
+    record EnrolledEntry(
+            String name, String serial, String fingerprint, List<String> groups, List<String> roles, String state, String expires, String createdBy, String createdAt) {}
+
+    /** @param serial empty if it covers all certificates that the operator had at that time */
+    record RevocationEntry(String name, String serial, String revokedBy, String revokedAt) {}
+
+    /** The certificates of the configured CAs are not known to the cluster, and are not listed. */
+    record OperatorCertificates(List<EnrolledEntry> certificates, List<RevocationEntry> revocations) {}
+
+    private final NodeAccess node;
+
+    OperatorCertificateResource(NodeAccess node) {
+        this.node = node;
+    }
+
+    List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(AdminOperation.OPERATOR_CERTIFICATE_LIST, Nothing.class, OperatorCertificates.class,
+                        _ -> node.operatorSettings().map(service -> RouteResult.of(list(duties(service)))).orElseGet(ServingNode::unavailable)),
+                new Route<>(AdminOperation.OPERATOR_CERTIFICATE_CREATE, CertificateEnrolment.class, ActionResult.class,
+                                call -> ifEnabled(service -> enrol(service, call)))
+                        .describedBy(call -> ifEnabled(service -> describeEnrolment(duties(service), call))),
+                new Route<>(AdminOperation.OPERATOR_CERTIFICATE_REVOKE, RevocationRequest.class, ActionResult.class,
+                                call -> revocation(call).then(this::revoke))
+                        .describedBy(call -> ifEnabled(_ -> revocation(call).then(revocation -> RouteResult.of(
+                                ChangeSummary.of("Revoke " + subject(revocation) + " and end their sign-ins"))))));
+    }
+
+    static CertificateDuties duties(OperatorSettingsService service) {
+        return new CertificateDuties(service.current(), service.certificates().current());
+    }
+
+    /** See {@link CertificateDuties#neededToEnrol}. A request that cannot be judged needs an approval. */
+    static int neededToEnrol(NodeAccess node, CertificateDuties duties, CertificateEnrolment request, ApiCall<?> call) {
+        if (!(parse(request, call) instanceof RouteResult.Value<EnrolledCertificate>(var certificate))) {
+            return 1;
+        }
+        RouteResult<Boolean> known = OptionalServices.ofSignIn(node, signIn -> {
+            OperatorRegister.Entry entry = signIn.register().find(certificate.holder());
+            return RouteResult.of(entry.secondFactor() || !entry.sessions().isEmpty());
+        });
+        return duties.neededToEnrol(certificate, call.caller(), !known.equals(RouteResult.of(false)));
+    }
+
+    private interface Work<R> {
+        RouteResult<R> with(OperatorSettingsService service) throws UnavailableException;
+    }
+
+    private <R> RouteResult<R> ifEnabled(Work<R> work) {
+        Optional<OperatorSettingsService> service = node.operatorSettings();
+        try {
+            if (service.isEmpty()) {
+                return ServingNode.unavailable();
+            }
+            return service.get().certificates().isEnabled()
+                    ? work.with(service.get())
+                    : RouteResult.refused(ProblemKind.CONFLICT,
+                            "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
+        } catch (UnavailableException e) {
+            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+        }
+    }
+
+    private static OperatorCertificates list(CertificateDuties duties) {
+        return new OperatorCertificates(
+                duties.registry().enrolled().stream().map(it -> entry(duties, it)).toList(),
+                duties.registry().revocations().stream()
+                        .map(it -> new RevocationEntry(it.name(), it.serial(), it.by().toString(), OperatorEntry.time(it.atMillis())))
+                        .toList());
+    }
+
+    private static EnrolledEntry entry(CertificateDuties duties, EnrolledCertificate it) {
+        String unrevoked = it.isValid(System.currentTimeMillis()) ? "valid" : "expired";
+        return new EnrolledEntry(
+                it.name(),
+                it.serial(),
+                it.fingerprint().toHex(),
+                it.groups().stream().filter(group -> group.startsWith("ou=")).toList(),
+                SettingsRoutes.labels(duties.rolesOf(it)),
+                it.revoked() ? "revoked" : unrevoked,
+                OperatorEntry.time(it.notAfterMillis()),
+                it.createdBy().toString(),
+                OperatorEntry.time(it.createdMillis()));
+    }
+
+    private static RouteResult<EnrolledCertificate> parse(CertificateEnrolment request, ApiCall<?> call) {
+        String pem = request.certificate();
+        if (pem.length() > MAX_PEM_CHARS || pem.contains("PRIVATE KEY") || !pem.contains("-----BEGIN CERTIFICATE-----")) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Send one certificate in PEM format, without its private key.");
+        }
+        try {
+            X509Certificate parsed = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+            EnrolledCertificate certificate = EnrolledCertificate.of(parsed, call.caller().id(), System.currentTimeMillis());
+            return certificate.name().equals(request.name())
+                    ? RouteResult.of(certificate)
+                    : RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The certificate is for the operator " + quote(certificate.name()) + ".");
+        } catch (CertificateException e) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The certificate cannot be enrolled: " + e.getMessage() + ".");
+        }
+    }
+
+    private static RouteResult<EnrolledCertificate> check(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+        return parse(call.request(), call).then(certificate -> {
+            OperatorId holder = certificate.holder();
+            if (holder.isSamePerson(BreakGlass.ID)) {
+                return RouteResult.refused(ProblemKind.NOT_ALLOWED, "This name is reserved.");
+            }
+            if (holder.isSamePerson(call.caller().id()) && !duties.isRenewal(certificate, call.caller())) {
+                return RouteResult.refused(ProblemKind.NOT_ALLOWED,
+                        "Under your own name, you can only renew the certificate that you signed in with, without further groups. Ask another security officer.");
+            }
+            if (duties.rolesOf(certificate).isEmpty()) {
+                return RouteResult.refused(ProblemKind.CONFLICT,
+                        "The certificate would have no roles. Give it a group that has roles at the provider 'certificate'.");
+            }
+            if (duties.registry().find(certificate.fingerprint()).isPresent()) {
+                return RouteResult.refused(ProblemKind.CONFLICT, "This certificate is already enrolled, or was revoked.");
+            }
+            return duties.registry().hasRoomToEnrol(certificate.createdMillis())
+                    ? RouteResult.of(certificate)
+                    : RouteResult.refused(ProblemKind.FULL, "The cluster can store " + CertificateRegistry.MAX_ENROLLED + " valid certificates. Revoke one first.");
+        });
+    }
+
+    private static String terms(CertificateDuties duties, EnrolledCertificate certificate) {
+        return "operator " + quote(certificate.name()) + " as " + String.join(", ", SettingsRoutes.labels(duties.rolesOf(certificate)))
+                + " until " + OperatorEntry.time(certificate.notAfterMillis());
+    }
+
+    private static RouteResult<ChangeSummary> describeEnrolment(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+        return check(duties, call).then(certificate -> RouteResult.of(ChangeSummary.of(
+                        "Enrol a certificate for " + terms(duties, certificate)
+                                + (duties.isKnown(certificate.holder()) ? "; this name is already in use" : "")
+                                + "; check that " + quote(certificate.name()) + " created it: SHA-256 " + certificate.fingerprint().toHex())
+                .basedOn(duties.registry().revocations().stream().filter(it -> it.isOf(certificate.name())).map(CertificateRevocation::atMillis).toList())));
+    }
+
+    private static RouteResult<ActionResult> enrol(OperatorSettingsService service, ApiCall<CertificateEnrolment> call) throws UnavailableException {
+        var rules = service.current();
+        return service.certificates().change(registry -> {
+            CertificateDuties duties = new CertificateDuties(rules, registry);
+            return change(check(duties, call), CertificateEvent.Enrolled::new,
+                    certificate -> "Certificate enrolled for " + terms(duties, certificate) + ", with serial number " + certificate.serial() + ".");
+        });
+    }
+
+    private static <T> Change<CertificateEvent, RouteResult<ActionResult>> change(
+            RouteResult<T> checked, Function<T, CertificateEvent> event, Function<T, String> words) {
+        return new Change<>(
+                checked instanceof RouteResult.Value<T>(T value) ? List.of(event.apply(value)) : List.of(),
+                checked.then(value -> RouteResult.of(new ActionResult(true, words.apply(value)))));
+    }
+
+    private static RouteResult<CertificateRevocation> revocation(ApiCall<RevocationRequest> call) {
+        String given = call.request().serial();
+        String serial = given == null ? "" : given.toLowerCase(Locale.ROOT).replace(":", "").replaceFirst("^0+(?=.)", "");
+        if (!OperatorId.isName(call.request().name()) || (given != null && !CertificateRevocation.isSerial(serial))) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The name is invalid, or the serial number is not hexadecimal.");
+        }
+        return RouteResult.of(new CertificateRevocation(call.request().name(), serial, call.caller().id(), System.currentTimeMillis()));
+    }
+
+    private static String subject(CertificateRevocation revocation) {
+        return (revocation.serial().isEmpty() ? "all certificates" : "the certificate with serial number " + revocation.serial())
+                + " of operator " + quote(revocation.name());
+    }
+
+    private RouteResult<ActionResult> revoke(CertificateRevocation revocation) {
+        RouteResult<ActionResult> revoked = ifEnabled(service -> service.certificates().change(registry -> change(
+                registry.hasRoomFor(revocation)
+                        ? RouteResult.of(revocation)
+                        : RouteResult.<CertificateRevocation>refused(ProblemKind.FULL, "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
+                                + " revocations. Revoke an enrolled certificate by its serial number, and others in the list of their CA."),
+                CertificateEvent.Revoked::new,
+                _ -> "Revoked " + subject(revocation) + ". This covers "
+                        + ChangeSummary.count(registry.enrolled().stream().filter(revocation::covers).count(), "enrolled certificate")
+                        + " and any matching certificate of a CA.")));
+        // A sign-in is usable only together with a valid certificate, so the revocation holds even if this fails.
+        return revoked.then(result -> {
+            var _ = OptionalServices.ofSignIn(node, signIn -> RouteResult.of(
+                    signIn.register().endSessions(new OperatorId(OperatorId.CERTIFICATE, revocation.name()))));
+            return RouteResult.of(result);
+        });
+    }
+}
