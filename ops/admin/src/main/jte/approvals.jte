@@ -6,7 +6,7 @@
 @param Frame frame
 @param Listing<JsonNode> approvals
 @param Boolean closed
-!{String self = frame.operator().id().toString();}
+@param List<String> approvable
 @template.layout(frame = frame, lead = frame.may(AdminOperation.APPROVAL_APPROVE) ? "" : "To approve a request, you need the role approver and the permission to make the change yourself.", content = @`
 @template.ui.tabs(label = "Requests", tabs = List.of("/approvals", "Open", "/approvals?show=closed", "Closed"), current = closed ? "/approvals?show=closed" : "/approvals")
 @if(approvals.rows().isEmpty())
@@ -31,7 +31,7 @@
             <td>
               @if(frame.may(AdminOperation.APPROVAL_APPROVE))
                 <div class="row">
-                  @if(state.equals("pending") && !approval.path("operator").asText().equals(self) && !approvers.contains(self))
+                  @if(approvable.contains(id))
                     @template.ui.dialog(frame = frame, label = "Approve", about = "request " + id, action = "/approvals/" + id + "/approve", style = "primary", cli = "craton-admin approval approve " + id, content = @`
                       <p><strong>${change}</strong></p>
                       <p>Requested by ${approval.path("operator").asText()}. ${approvers.size() + 1 < approval.path("needed").asInt() ? "More approvals are needed after yours." : "Yours is the last approval that this change needs."}</p>

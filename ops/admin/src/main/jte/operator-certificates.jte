@@ -1,5 +1,4 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.ops.console.CommandLines
 @import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
 @import io.craton.hsm.ops.console.Listing
@@ -21,7 +20,8 @@
     @template.ui.field(label = "Serial number", name = "serial", hint = "Optional, to revoke only one certificate.")
   `)
 `, content = @`
-@template.ui.tabs(label = "Certificates", tabs = List.of(path, "Enrolled", path + "?show=revoked", "Revoked"), current = revoked ? path + "?show=revoked" : path)
+@template.operator-tabs(current = path)
+@template.ui.tabs(label = "Certificates", style = "segments", tabs = List.of(path, "Enrolled", path + "?show=revoked", "Revoked"), current = revoked ? path + "?show=revoked" : path)
 @if(list.rows().isEmpty())
   @template.ui.empty(title = revoked ? "No revocations" : "No enrolled certificates", text = "Certificates of the configured CAs work without being listed here. You can revoke them by name.")
 @elseif(revoked)
@@ -52,7 +52,7 @@
           <td data-label="Enrolled by">${row.path("createdBy").asText()}</td>
           <td class="wide-only">@template.ui.code(value = serial, what = "serial number", shown = Format.shortened(serial))</td>
           <td class="do">@template.ui.menu(about = "the certificate of " + name, content = @`
-            @template.ui.confirm(frame = frame, label = "Revoke", about = "this certificate of " + name, action = path + "/revoke", loss = "It stops working on all nodes, and the sign-ins of " + name + " end. This cannot be undone.", cli = "craton-admin operator certificate revoke " + CommandLines.quoted(name) + " --serial " + serial, fields = Map.of("name", name, "serial", serial))
+            @template.ui.confirm(frame = frame, label = "Revoke", about = "this certificate of " + name, action = path + "/revoke", loss = "It stops working on all nodes, and the sign-ins of " + name + " end. This cannot be undone.", cli = "craton-admin operator certificate revoke NAME --serial " + serial, fields = Map.of("name", name, "serial", serial))
           `)</td>
         </tr>
       @endfor

@@ -65,6 +65,11 @@ public record ChangeRequest(
         return progress == Progress.Open.OPEN && atMillis < untilMillis();
     }
 
+    /** Whether an approval of this operator would count. */
+    public boolean awaits(OperatorId operator, long atMillis) {
+        return isOpen(atMillis) && !isApproved() && !isRequestedBy(operator) && !isApprovedBy(operator);
+    }
+
     public boolean isApproved() {
         return approvals.size() >= needed;
     }

@@ -21,11 +21,14 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Authenticates a client certificate. It must have a path to a configured CA (RFC 5280, section 6) and explicitly list
+ * Authenticates a client certificate that the {@link CertificateRegistry} has not revoked. Unless it is enrolled there,
+ * it must have a path to a configured CA (RFC 5280, section 6) and explicitly list
  * the extended key usage clientAuth. Unless the settings turn this off, every certificate in the path is checked
  * against a current revocation list signed by its issuer. The check fails closed: if a list is missing, expired or
  * unverifiable, all certificates that it covers are refused. URLs in certificates are never fetched. Thread-safe.
@@ -41,9 +44,17 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
 
     private final CertificateSettings settings;
     private final RevocationLists revocationLists;
+    private final Supplier<CertificateRegistry> registry;
     private final Clock clock;
 
+    /** Knows only the CAs and their revocation lists. */
     public CertificateAuthenticator(CertificateSettings settings, Clock clock) {
+        this(settings, () -> CertificateRegistry.BLANK, clock);
+    }
+
+    /** @param registry supplies the enrolled and revoked certificates in force */
+    public CertificateAuthenticator(CertificateSettings settings, Supplier<CertificateRegistry> registry, Clock clock) {
+        this.registry = registry;
         this.settings = settings;
         this.revocationLists = new RevocationLists(settings.revocationLists());
         this.clock = clock;
@@ -63,8 +74,10 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         X509Certificate certificate = credentials.chain().getFirst();
         try {
             requireClientUse(certificate);
-            validate(credentials.chain(), clock.instant());
             SubjectNames names = SubjectNames.of(certificate);
+            if (isRevoked(credentials.chain(), names.commonName())) {
+                throw new CertificateException("revoked by an operator");
+            }
             return new Identification.Identified(
                     Identity.of(new OperatorId(provider(), names.commonName()), names.groups()));
         } catch (GeneralSecurityException e) {
@@ -77,7 +90,19 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         }
     }
 
-    private static void requireClientUse(X509Certificate certificate) throws CertificateException {
+    /** @throws GeneralSecurityException if the certificate is invalid for another reason */
+    private boolean isRevoked(List<X509Certificate> chain, String name) throws GeneralSecurityException, IOException {
+        CertificateRegistry current = registry.get();
+        Optional<EnrolledCertificate> enrolled = current.find(chain.getFirst());
+        if (enrolled.isPresent()) {
+            chain.getFirst().checkValidity(Date.from(clock.instant()));
+            return enrolled.get().revoked();
+        }
+        validate(chain, clock.instant());
+        return current.isRevoked(name, chain.getFirst());
+    }
+
+    static void requireClientUse(X509Certificate certificate) throws CertificateException {
         List<String> uses = certificate.getExtendedKeyUsage();
         if (uses == null || !uses.contains(CLIENT_AUTH)) {
             throw new CertificateException("no extended key usage clientAuth");

@@ -43,10 +43,12 @@ public final class CertificateCodec {
     }
 
     public static CertificateRegistry decode(byte[] bytes) {
-        return read(bytes, in -> new CertificateRegistry(
-                number(in),
-                list(in, CertificateRegistry.MAX_ENROLLED, CertificateCodec::enrolled),
-                list(in, CertificateRegistry.MAX_REVOCATIONS, CertificateCodec::revocation)));
+        return read(
+                bytes,
+                in -> new CertificateRegistry(
+                        number(in),
+                        list(in, CertificateRegistry.MAX_ENROLLED, CertificateCodec::enrolled),
+                        list(in, CertificateRegistry.MAX_REVOCATIONS, CertificateCodec::revocation)));
     }
 
     public static byte[] encodeEvent(CertificateEvent event) {
@@ -131,7 +133,9 @@ public final class CertificateCodec {
 
     private static String serial(DataInputStream in, boolean mayBeEmpty) throws IOException {
         String serial = in.readUTF();
-        Check.that(CertificateRevocation.isSerial(serial) || (mayBeEmpty && serial.isEmpty()), WHAT + ": invalid serial number");
+        Check.that(
+                CertificateRevocation.isSerial(serial) || (mayBeEmpty && serial.isEmpty()),
+                WHAT + ": invalid serial number");
         return serial;
     }
 

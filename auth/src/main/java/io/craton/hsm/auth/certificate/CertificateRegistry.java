@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param enrolled oldest first
  * @param revocations kept for ever, because the cluster does not know when the certificates of a CA expire
  */
-public record CertificateRegistry(long revision, List<EnrolledCertificate> enrolled, List<CertificateRevocation> revocations) {
+public record CertificateRegistry(
+        long revision, List<EnrolledCertificate> enrolled, List<CertificateRevocation> revocations) {
     /** Both limits keep the state below the size of one message between nodes. */
     public static final int MAX_ENROLLED = 256;
 
@@ -31,7 +32,9 @@ public record CertificateRegistry(long revision, List<EnrolledCertificate> enrol
     }
 
     public Optional<EnrolledCertificate> find(Octets fingerprint) {
-        return enrolled.stream().filter(it -> it.fingerprint().equals(fingerprint)).findFirst();
+        return enrolled.stream()
+                .filter(it -> it.fingerprint().equals(fingerprint))
+                .findFirst();
     }
 
     /** Whether a certificate of a CA with this common name is revoked. */
@@ -78,6 +81,10 @@ public record CertificateRegistry(long revision, List<EnrolledCertificate> enrol
             kept.add(added);
         }
         return new CertificateRegistry(
-                revision + 1, enrolled.stream().map(it -> added.covers(it) ? it.asRevoked() : it).toList(), kept);
+                revision + 1,
+                enrolled.stream()
+                        .map(it -> added.covers(it) ? it.asRevoked() : it)
+                        .toList(),
+                kept);
     }
 }

@@ -18,7 +18,8 @@ public record CertificateRevocation(String name, String serial, OperatorId by, l
 
     /** Whether it concerns the operator with this name, in any spelling. */
     public boolean isOf(String operator) {
-        return new OperatorId(OperatorId.CERTIFICATE, name).isSamePerson(new OperatorId(OperatorId.CERTIFICATE, operator));
+        return new OperatorId(OperatorId.CERTIFICATE, name)
+                .isSamePerson(new OperatorId(OperatorId.CERTIFICATE, operator));
     }
 
     public boolean covers(EnrolledCertificate enrolled) {

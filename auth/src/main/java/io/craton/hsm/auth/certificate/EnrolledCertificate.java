@@ -60,7 +60,8 @@ public record EnrolledCertificate(
         }
         SubjectNames names = SubjectNames.of(certificate);
         List<String> groups = names.groups().stream().sorted().toList();
-        return new EnrolledCertificate(fingerprint(certificate), names.commonName(), serial, groups, notAfter, by, nowMillis, false);
+        return new EnrolledCertificate(
+                fingerprint(certificate), names.commonName(), serial, groups, notAfter, by, nowMillis, false);
     }
 
     static Octets fingerprint(X509Certificate certificate) {
@@ -84,6 +85,7 @@ public record EnrolledCertificate(
     }
 
     EnrolledCertificate asRevoked() {
-        return new EnrolledCertificate(fingerprint, name, serial, groups, notAfterMillis, createdBy, createdMillis, true);
+        return new EnrolledCertificate(
+                fingerprint, name, serial, groups, notAfterMillis, createdBy, createdMillis, true);
     }
 }

@@ -551,6 +551,26 @@ public enum AdminOperation {
             MANAGE_OPERATORS,
             "Set how many approvals a change needs",
             Trait.APPROVAL),
+    OPERATOR_CERTIFICATE_LIST(
+            "operator-certificate.list",
+            GET,
+            "/api/v1/operators/certificates",
+            MANAGE_OPERATORS,
+            "List the enrolled and revoked certificates of operators"),
+    OPERATOR_CERTIFICATE_CREATE(
+            "operator-certificate.create",
+            POST,
+            "/api/v1/operators/certificates",
+            MANAGE_OPERATORS,
+            "Enrol a self-signed certificate of an operator",
+            Trait.APPROVAL),
+    OPERATOR_CERTIFICATE_REVOKE(
+            "operator-certificate.revoke",
+            POST,
+            "/api/v1/operators/certificates/revoke",
+            MANAGE_OPERATORS,
+            "Revoke certificates of an operator and end their sign-ins",
+            Trait.APPROVAL),
     APPROVAL_LIST(
             "approval.list",
             GET,

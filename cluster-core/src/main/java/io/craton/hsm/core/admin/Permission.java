@@ -9,7 +9,7 @@ public enum Permission {
     MANAGE_APPLICATIONS("create, change and revoke applications, grant them keys"),
     MANAGE_TOKENS("create, rename, initialise and delete tokens, set and unlock their PINs"),
     MANAGE_OBJECTS("see, import and destroy objects of a token, change their attributes"),
-    MANAGE_OPERATORS("manage operators: roles, sign-in providers, sessions, second factors and approval rules"),
+    MANAGE_OPERATORS("manage operators: roles, certificates, providers, sessions, second factors and approval rules"),
     APPROVE_REQUESTS("approve or deny other operators' requests"),
     READ_AUDIT("read the audit log"),
     VERIFY_AUDIT("export the audit log and verify it"),

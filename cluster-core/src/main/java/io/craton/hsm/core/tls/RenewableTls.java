@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -68,6 +70,8 @@ public final class RenewableTls {
     private final X509ExtendedKeyManager keys = new CurrentKeyManager(this::current);
     private final X509ExtendedTrustManager trust = new CurrentTrustManager(this::current);
 
+    private volatile Predicate<X509Certificate> enrolled = _ -> false;
+
     /** Guarded by this, like the fields below. */
     private TlsMaterial material;
 
@@ -92,12 +96,21 @@ public final class RenewableTls {
         this.checkedNanos = nanos.getAsLong();
         this.triedNanos = checkedNanos;
         this.loaded = clock.instant();
-        this.material = TlsMaterial.read(use, files, loaded);
+        this.material = TlsMaterial.read(use, files, loaded, this::isEnrolled);
     }
 
     /** @throws TlsFilesException if the files cannot be used; see {@link TlsMaterial} */
     public static RenewableTls open(TlsUse use, TlsFiles files, Listener listener) {
         return new RenewableTls(use, files, listener, InstantSource.system(), System::nanoTime);
+    }
+
+    /** For {@link TlsUse#ADMIN}: also accepts these client certificates, which need not have a CA. */
+    public void alsoTrust(Predicate<X509Certificate> clients) {
+        enrolled = clients;
+    }
+
+    private boolean isEnrolled(X509Certificate certificate) {
+        return enrolled.test(certificate);
     }
 
     /** The latest valid material. */
@@ -125,7 +138,7 @@ public final class RenewableTls {
     private void load() {
         Instant now = clock.instant();
         try {
-            material = TlsMaterial.read(use, files, now);
+            material = TlsMaterial.read(use, files, now, this::isEnrolled);
             loaded = now;
             refusal = null;
             listener.renewed(use, material);

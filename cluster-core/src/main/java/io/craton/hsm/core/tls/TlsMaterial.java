@@ -20,6 +20,8 @@ import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
@@ -43,11 +45,15 @@ public final class TlsMaterial {
     private final String alias = "tls-" + COUNT.incrementAndGet();
 
     private TlsMaterial(
-            TlsFiles files, List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
+            TlsFiles files,
+            List<X509Certificate> chain,
+            PrivateKey key,
+            List<X509Certificate> authorities,
+            UnaryOperator<X509ExtendedTrustManager> extend) {
         this.chain = chain;
         this.key = key;
         try {
-            this.trust = trust(authorities, files.revocationLists());
+            this.trust = extend.apply(trust(authorities, files.revocationLists()));
             this.context = SSLContext.getInstance("TLSv1.3");
             context.init(new KeyManager[] {new CurrentKeyManager(() -> this)}, new TrustManager[] {trust}, null);
         } catch (GeneralSecurityException | IOException e) {
@@ -62,7 +68,7 @@ public final class TlsMaterial {
      * @throws TlsFilesException if a file is unreadable or malformed, a certificate is outside its validity period, the
      *     key does not match the certificate, or a node certificate is not issued by one of the CAs
      */
-    static TlsMaterial read(TlsUse use, TlsFiles files, Instant now) {
+    static TlsMaterial read(TlsUse use, TlsFiles files, Instant now, Predicate<X509Certificate> isEnrolled) {
         List<X509Certificate> authorities = PemFiles.certificates(files.authorities());
         List<X509Certificate> chain = PemFiles.certificates(files.certificate());
         checkTimes(files.certificate(), chain, now);
@@ -70,7 +76,12 @@ public final class TlsMaterial {
             checkTimes(files.authorities(), authorities, now);
             checkIssuer(files, chain, authorities, now);
         }
-        return new TlsMaterial(files, chain, PemFiles.privateKey(files.privateKey(), chain.getFirst()), authorities);
+        return new TlsMaterial(
+                files,
+                chain,
+                PemFiles.privateKey(files.privateKey(), chain.getFirst()),
+                authorities,
+                trust -> use == TlsUse.ADMIN ? new EnrolledClients(trust, isEnrolled) : trust);
     }
 
     private static void checkTimes(Path file, List<X509Certificate> certificates, Instant now) {

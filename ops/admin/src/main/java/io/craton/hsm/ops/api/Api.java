@@ -63,6 +63,7 @@ public final class Api {
                         new DiagnosticsResource(configuration, version).routes(),
                         new ProviderResource(configuration, node).routes(),
                         new OperatorResource(node).routes(),
+                        new OperatorCertificateResource(node).routes(),
                         new RoleResource(node).routes(),
                         new SignInPolicyResource(node).routes(),
                         new ApprovalRuleResource(node).routes(),

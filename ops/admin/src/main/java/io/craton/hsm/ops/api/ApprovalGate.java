@@ -65,7 +65,7 @@ final class ApprovalGate {
 
     private int needed(Route<?, ?> route, ApiCall<?> call) {
         return node.operatorSettings()
-                .map(service -> SeparationOfDuties.needed(service.current().settings(), route.operation(), call))
+                .map(service -> SeparationOfDuties.needed(node, service, route.operation(), call))
                 .orElseGet(() -> approvers.getOrDefault(route.operation(), 0));
     }
 

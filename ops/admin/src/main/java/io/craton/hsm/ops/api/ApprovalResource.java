@@ -7,6 +7,7 @@ import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -16,7 +17,8 @@ import java.util.Optional;
 
 /** Approval requests. An operator sees their own requests and those for changes that they could make themselves. */
 final class ApprovalResource {
-    record Approvals(List<ApprovalEntry> approvals) {}
+    /** @param approvable the IDs of the requests that wait for an approval that the caller can give */
+    record Approvals(List<ApprovalEntry> approvals, List<String> approvable) {}
 
     /** Approves or denies a request. */
     @FunctionalInterface
@@ -69,13 +71,25 @@ final class ApprovalResource {
     }
 
     private RouteResult<Approvals> list(ApiCall<Nothing> call) {
+        Operator caller = call.caller();
+        return OptionalServices.ofApprovals(node, approvals -> {
+            List<StoredRequest> visible = approvals.list().stream()
+                    .filter(stored -> hasPermission(caller, stored) || isRequester(caller, stored))
+                    .toList();
+            return RouteResult.of(new Approvals(
+                    visible.stream().map(stored -> entry(approvals, stored)).toList(),
+                    visible.stream()
+                            .filter(stored -> mayApprove(caller, stored))
+                            .map(StoredRequest::id)
+                            .toList()));
+        });
+    }
 
-        return OptionalServices.ofApprovals(
-                node,
-                approvals -> RouteResult.of(new Approvals(approvals.list().stream()
-                        .filter(stored -> hasPermission(call.caller(), stored) || isRequester(call.caller(), stored))
-                        .map(stored -> entry(approvals, stored))
-                        .toList())));
+    private boolean mayApprove(Operator operator, StoredRequest stored) {
+        return operator.may(Permission.APPROVE_REQUESTS)
+                && hasPermission(operator, stored)
+                && stored.request().awaits(operator.id(), System.currentTimeMillis())
+                && !concerns(stored, operator);
     }
 
     @FunctionalInterface

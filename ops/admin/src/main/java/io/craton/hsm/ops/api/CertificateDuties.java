@@ -2,12 +2,14 @@ package io.craton.hsm.ops.api;
 
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.util.Collection;
 import java.util.Set;
 
@@ -16,6 +18,10 @@ import java.util.Set;
  * its private key, so these rules assume that the operator who enrols it does.
  */
 record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
+    static CertificateDuties of(OperatorSettingsService service) {
+        return new CertificateDuties(service.current(), service.certificates().current());
+    }
+
     Set<Role> rolesOf(EnrolledCertificate certificate) {
         return rules.mapping(OperatorId.CERTIFICATE).rolesOf(certificate.identity());
     }
@@ -47,10 +53,13 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
     int neededToGrant(RoleResource.Assignment grant, Operator caller) {
         boolean reachesOwn = grant.provider().equals(OperatorId.CERTIFICATE)
                 && registry.enrolled().stream()
-                        .filter(it -> it.isValid(System.currentTimeMillis()) && it.createdBy().isSamePerson(caller.id()))
+                        .filter(it -> it.isValid(System.currentTimeMillis())
+                                && it.createdBy().isSamePerson(caller.id()))
                         .anyMatch(it -> it.name().equals(grant.name())
                                 || (grant.group() != null && it.groups().contains(group(grant.group()))));
-        Collection<Role> roles = grant.roles().stream().flatMap(label -> Role.withLabel(String.valueOf(label)).stream()).toList();
+        Collection<Role> roles = grant.roles().stream()
+                .flatMap(label -> Role.withLabel(String.valueOf(label)).stream())
+                .toList();
         return reachesOwn && isGain(roles, caller) ? 1 : 0;
     }
 
@@ -65,7 +74,9 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
 
     /** A second security officer could grant the caller any role, and a second approver could approve their requests. */
     private static boolean isGain(Collection<Role> roles, Operator caller) {
-        return !caller.roles().containsAll(roles) || roles.contains(Role.SECURITY_OFFICER) || roles.contains(Role.APPROVER);
+        return !PermissionTable.of(caller.roles()).containsAll(PermissionTable.of(Set.copyOf(roles)))
+                || roles.contains(Role.SECURITY_OFFICER)
+                || roles.contains(Role.APPROVER);
     }
 
     /** Whether certificates or roles exist under this name. */

@@ -44,7 +44,15 @@ final class OperatorCertificateResource {
      * @param state {@code valid}, {@code expired} or {@code revoked}
      */
     record EnrolledEntry(
-            String name, String serial, String fingerprint, List<String> groups, List<String> roles, String state, String expires, String createdBy, String createdAt) {}
+            String name,
+            String serial,
+            String fingerprint,
+            List<String> groups,
+            List<String> roles,
+            String state,
+            String expires,
+            String createdBy,
+            String createdAt) {}
 
     /** @param serial empty if it covers all certificates that the operator had at that time */
     record RevocationEntry(String name, String serial, String revokedBy, String revokedAt) {}
@@ -60,19 +68,28 @@ final class OperatorCertificateResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.OPERATOR_CERTIFICATE_LIST, Nothing.class, OperatorCertificates.class,
-                        _ -> node.operatorSettings().map(service -> RouteResult.of(list(duties(service)))).orElseGet(ServingNode::unavailable)),
-                new Route<>(AdminOperation.OPERATOR_CERTIFICATE_CREATE, CertificateEnrolment.class, ActionResult.class,
+                new Route<>(
+                        AdminOperation.OPERATOR_CERTIFICATE_LIST,
+                        Nothing.class,
+                        OperatorCertificates.class,
+                        _ -> node.operatorSettings()
+                                .map(service -> RouteResult.of(list(CertificateDuties.of(service))))
+                                .orElseGet(ServingNode::unavailable)),
+                new Route<>(
+                                AdminOperation.OPERATOR_CERTIFICATE_CREATE,
+                                CertificateEnrolment.class,
+                                ActionResult.class,
                                 call -> ifEnabled(service -> enrol(service, call)))
-                        .describedBy(call -> ifEnabled(service -> describeEnrolment(duties(service), call))),
-                new Route<>(AdminOperation.OPERATOR_CERTIFICATE_REVOKE, RevocationRequest.class, ActionResult.class,
+                        .describedBy(
+                                call -> ifEnabled(service -> describeEnrolment(CertificateDuties.of(service), call))),
+                new Route<>(
+                                AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
+                                RevocationRequest.class,
+                                ActionResult.class,
                                 call -> revocation(call).then(this::revoke))
-                        .describedBy(call -> ifEnabled(_ -> revocation(call).then(revocation -> RouteResult.of(
-                                ChangeSummary.of("Revoke " + subject(revocation) + " and end their sign-ins"))))));
-    }
-
-    static CertificateDuties duties(OperatorSettingsService service) {
-        return new CertificateDuties(service.current(), service.certificates().current());
+                        .describedBy(call -> ifEnabled(_ -> revocation(call)
+                                .then(revocation -> RouteResult.of(ChangeSummary.of(
+                                        "Revoke " + subject(revocation) + " and end their sign-ins"))))));
     }
 
     /** See {@link CertificateDuties#neededToEnrol}. A request that cannot be judged needs an approval. */
@@ -99,7 +116,8 @@ final class OperatorCertificateResource {
             }
             return service.get().certificates().isEnabled()
                     ? work.with(service.get())
-                    : RouteResult.refused(ProblemKind.CONFLICT,
+                    : RouteResult.refused(
+                            ProblemKind.CONFLICT,
                             "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
         } catch (UnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
@@ -108,9 +126,12 @@ final class OperatorCertificateResource {
 
     private static OperatorCertificates list(CertificateDuties duties) {
         return new OperatorCertificates(
-                duties.registry().enrolled().stream().map(it -> entry(duties, it)).toList(),
+                duties.registry().enrolled().stream()
+                        .map(it -> entry(duties, it))
+                        .toList(),
                 duties.registry().revocations().stream()
-                        .map(it -> new RevocationEntry(it.name(), it.serial(), it.by().toString(), OperatorEntry.time(it.atMillis())))
+                        .map(it -> new RevocationEntry(
+                                it.name(), it.serial(), it.by().toString(), OperatorEntry.time(it.atMillis())))
                         .toList());
     }
 
@@ -130,63 +151,88 @@ final class OperatorCertificateResource {
 
     private static RouteResult<EnrolledCertificate> parse(CertificateEnrolment request, ApiCall<?> call) {
         String pem = request.certificate();
-        if (pem.length() > MAX_PEM_CHARS || pem.contains("PRIVATE KEY") || !pem.contains("-----BEGIN CERTIFICATE-----")) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Send one certificate in PEM format, without its private key.");
+        if (pem.length() > MAX_PEM_CHARS
+                || pem.contains("PRIVATE KEY")
+                || !pem.contains("-----BEGIN CERTIFICATE-----")) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST, "Send one certificate in PEM format, without its private key.");
         }
         try {
             X509Certificate parsed = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-            EnrolledCertificate certificate = EnrolledCertificate.of(parsed, call.caller().id(), System.currentTimeMillis());
+            EnrolledCertificate certificate =
+                    EnrolledCertificate.of(parsed, call.caller().id(), System.currentTimeMillis());
             return certificate.name().equals(request.name())
                     ? RouteResult.of(certificate)
-                    : RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The certificate is for the operator " + quote(certificate.name()) + ".");
+                    : RouteResult.refused(
+                            ProblemKind.MALFORMED_REQUEST,
+                            "The certificate is for the operator " + quote(certificate.name()) + ".");
         } catch (CertificateException e) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The certificate cannot be enrolled: " + e.getMessage() + ".");
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST, "The certificate cannot be enrolled: " + e.getMessage() + ".");
         }
     }
 
-    private static RouteResult<EnrolledCertificate> check(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+    private static RouteResult<EnrolledCertificate> check(
+            CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
         return parse(call.request(), call).then(certificate -> {
             OperatorId holder = certificate.holder();
             if (holder.isSamePerson(BreakGlass.ID)) {
                 return RouteResult.refused(ProblemKind.NOT_ALLOWED, "This name is reserved.");
             }
             if (holder.isSamePerson(call.caller().id()) && !duties.isRenewal(certificate, call.caller())) {
-                return RouteResult.refused(ProblemKind.NOT_ALLOWED,
+                return RouteResult.refused(
+                        ProblemKind.NOT_ALLOWED,
                         "Under your own name, you can only renew the certificate that you signed in with, without further groups. Ask another security officer.");
             }
             if (duties.rolesOf(certificate).isEmpty()) {
-                return RouteResult.refused(ProblemKind.CONFLICT,
+                return RouteResult.refused(
+                        ProblemKind.CONFLICT,
                         "The certificate would have no roles. Give it a group that has roles at the provider 'certificate'.");
             }
             if (duties.registry().find(certificate.fingerprint()).isPresent()) {
-                return RouteResult.refused(ProblemKind.CONFLICT, "This certificate is already enrolled, or was revoked.");
+                return RouteResult.refused(
+                        ProblemKind.CONFLICT, "This certificate is already enrolled, or was revoked.");
             }
             return duties.registry().hasRoomToEnrol(certificate.createdMillis())
                     ? RouteResult.of(certificate)
-                    : RouteResult.refused(ProblemKind.FULL, "The cluster can store " + CertificateRegistry.MAX_ENROLLED + " valid certificates. Revoke one first.");
+                    : RouteResult.refused(
+                            ProblemKind.FULL,
+                            "The cluster can store " + CertificateRegistry.MAX_ENROLLED
+                                    + " valid certificates. Revoke one first.");
         });
     }
 
     private static String terms(CertificateDuties duties, EnrolledCertificate certificate) {
-        return "operator " + quote(certificate.name()) + " as " + String.join(", ", SettingsRoutes.labels(duties.rolesOf(certificate)))
-                + " until " + OperatorEntry.time(certificate.notAfterMillis());
+        return "operator " + quote(certificate.name()) + " as "
+                + String.join(", ", SettingsRoutes.labels(duties.rolesOf(certificate))) + " until "
+                + OperatorEntry.time(certificate.notAfterMillis());
     }
 
-    private static RouteResult<ChangeSummary> describeEnrolment(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
-        return check(duties, call).then(certificate -> RouteResult.of(ChangeSummary.of(
-                        "Enrol a certificate for " + terms(duties, certificate)
-                                + (duties.isKnown(certificate.holder()) ? "; this name is already in use" : "")
-                                + "; check that " + quote(certificate.name()) + " created it: SHA-256 " + certificate.fingerprint().toHex())
-                .basedOn(duties.registry().revocations().stream().filter(it -> it.isOf(certificate.name())).map(CertificateRevocation::atMillis).toList())));
+    private static RouteResult<ChangeSummary> describeEnrolment(
+            CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+        return check(duties, call)
+                .then(certificate ->
+                        RouteResult.of(ChangeSummary.of("Enrol a certificate for " + terms(duties, certificate)
+                                        + (duties.isKnown(certificate.holder()) ? "; this name is already in use" : "")
+                                        + "; check that " + quote(certificate.name()) + " created it: SHA-256 "
+                                        + certificate.fingerprint().toHex())
+                                .basedOn(duties.registry().revocations().stream()
+                                        .filter(it -> it.isOf(certificate.name()))
+                                        .map(CertificateRevocation::atMillis)
+                                        .toList())));
     }
 
-    private static RouteResult<ActionResult> enrol(OperatorSettingsService service, ApiCall<CertificateEnrolment> call) throws UnavailableException {
+    private static RouteResult<ActionResult> enrol(OperatorSettingsService service, ApiCall<CertificateEnrolment> call)
+            throws UnavailableException {
         var rules = service.current();
         return service.certificates().change(registry -> {
             CertificateDuties duties = new CertificateDuties(rules, registry);
-            return change(check(duties, call), CertificateEvent.Enrolled::new,
-                    certificate -> "Certificate enrolled for " + terms(duties, certificate) + ", with serial number " + certificate.serial() + ".");
+            return change(
+                    check(duties, call),
+                    CertificateEvent.Enrolled::new,
+                    certificate -> "Certificate enrolled for " + terms(duties, certificate) + ", with serial number "
+                            + certificate.serial() + ".");
         });
     }
 
@@ -199,32 +245,47 @@ final class OperatorCertificateResource {
 
     private static RouteResult<CertificateRevocation> revocation(ApiCall<RevocationRequest> call) {
         String given = call.request().serial();
-        String serial = given == null ? "" : given.toLowerCase(Locale.ROOT).replace(":", "").replaceFirst("^0+(?=.)", "");
+        String serial = given == null
+                ? ""
+                : given.toLowerCase(Locale.ROOT).replace(":", "").replaceFirst("^0+(?=.)", "");
         if (!OperatorId.isName(call.request().name()) || (given != null && !CertificateRevocation.isSerial(serial))) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The name is invalid, or the serial number is not hexadecimal.");
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST, "The name is invalid, or the serial number is not hexadecimal.");
         }
-        return RouteResult.of(new CertificateRevocation(call.request().name(), serial, call.caller().id(), System.currentTimeMillis()));
+        return RouteResult.of(new CertificateRevocation(
+                call.request().name(), serial, call.caller().id(), System.currentTimeMillis()));
     }
 
     private static String subject(CertificateRevocation revocation) {
-        return (revocation.serial().isEmpty() ? "all certificates" : "the certificate with serial number " + revocation.serial())
+        return (revocation.serial().isEmpty()
+                        ? "all certificates"
+                        : "the certificate with serial number " + revocation.serial())
                 + " of operator " + quote(revocation.name());
     }
 
     private RouteResult<ActionResult> revoke(CertificateRevocation revocation) {
-        RouteResult<ActionResult> revoked = ifEnabled(service -> service.certificates().change(registry -> change(
-                registry.hasRoomFor(revocation)
-                        ? RouteResult.of(revocation)
-                        : RouteResult.<CertificateRevocation>refused(ProblemKind.FULL, "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
-                                + " revocations. Revoke an enrolled certificate by its serial number, and others in the list of their CA."),
-                CertificateEvent.Revoked::new,
-                _ -> "Revoked " + subject(revocation) + ". This covers "
-                        + ChangeSummary.count(registry.enrolled().stream().filter(revocation::covers).count(), "enrolled certificate")
-                        + " and any matching certificate of a CA.")));
+        RouteResult<ActionResult> revoked = ifEnabled(service -> service.certificates()
+                .change(registry -> change(
+                        registry.hasRoomFor(revocation)
+                                ? RouteResult.of(revocation)
+                                : RouteResult.<CertificateRevocation>refused(
+                                        ProblemKind.FULL,
+                                        "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
+                                                + " revocations. Revoke an enrolled certificate by its serial number, and others in the list of their CA."),
+                        CertificateEvent.Revoked::new,
+                        _ -> "Revoked " + subject(revocation) + ". This covers "
+                                + ChangeSummary.count(
+                                        registry.enrolled().stream()
+                                                .filter(revocation::covers)
+                                                .count(),
+                                        "enrolled certificate")
+                                + " and any matching certificate of a CA.")));
         // A sign-in is usable only together with a valid certificate, so the revocation holds even if this fails.
         return revoked.then(result -> {
-            var _ = OptionalServices.ofSignIn(node, signIn -> RouteResult.of(
-                    signIn.register().endSessions(new OperatorId(OperatorId.CERTIFICATE, revocation.name()))));
+            var _ = OptionalServices.ofSignIn(
+                    node,
+                    signIn -> RouteResult.of(
+                            signIn.register().endSessions(new OperatorId(OperatorId.CERTIFICATE, revocation.name()))));
             return RouteResult.of(result);
         });
     }

@@ -12,6 +12,7 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,8 @@ final class SeparationOfDuties {
             AdminOperation.ROLE_REVOKE,
             AdminOperation.PROVIDER_SET,
             AdminOperation.PROVIDER_REMOVE,
+            AdminOperation.OPERATOR_CERTIFICATE_CREATE,
+            AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
             AdminOperation.SIGN_IN_POLICY_SET,
             AdminOperation.APPROVAL_RULE_SET);
 
@@ -36,14 +39,26 @@ final class SeparationOfDuties {
      * The number of approvals that a call needs. A change that could create approvers, or that changes a rule, needs as
      * many as the rules that it could be used to avoid.
      */
-    static int needed(OperatorSettings settings, AdminOperation operation, ApiCall<?> call) {
+    static int needed(NodeAccess node, OperatorSettingsService service, AdminOperation operation, ApiCall<?> call) {
+        OperatorSettings settings = service.current().settings();
         if (REPAIRS.contains(operation) && call.caller().id().equals(BreakGlass.ID)) {
             return 0;
         }
         int implied = switch (call.request()) {
             case RoleResource.Assignment it
             when operation == AdminOperation.ROLE_GRANT ->
-                it.roles().stream().anyMatch(SeparationOfDuties::isApprover) ? settings.mostApprovers() : 0;
+                Math.max(
+                        it.roles().stream().anyMatch(SeparationOfDuties::isApprover) ? settings.mostApprovers() : 0,
+                        CertificateDuties.of(service).neededToGrant(it, call.caller()));
+            case OperatorCertificateResource.CertificateEnrolment it ->
+                OperatorCertificateResource.neededToEnrol(node, CertificateDuties.of(service), it, call);
+            case TokenResource.CreateRequest _ -> settings.approvers(AdminOperation.TOKEN_INIT);
+            case TokenResource.ForceInitRequest _ ->
+                Math.max(
+                        1,
+                        Math.max(
+                                settings.approvers(AdminOperation.TOKEN_INIT),
+                                settings.approvers(AdminOperation.TOKEN_DESTROY)));
             case ProviderSettings it -> hasApprovers(settings, it.provider()) ? settings.mostApprovers() : 0;
             case ApprovalRuleResource.Rule it ->
                 AdminOperation.named(it.operation()).map(settings::approvers).orElse(0);

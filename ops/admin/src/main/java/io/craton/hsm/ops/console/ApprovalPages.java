@@ -43,6 +43,11 @@ final class ApprovalPages implements Area {
                             Map.of(
                                     "closed",
                                     closed,
+                                    "approvable",
+                                    found.path("approvable")
+                                            .valueStream()
+                                            .map(JsonNode::asText)
+                                            .toList(),
                                     "approvals",
                                     Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE)));
                 });

@@ -22,6 +22,7 @@ final class Areas {
         // Oversight
         new ApprovalPages(api, writer).addTo(routes);
         new OperatorPages(api, writer).addTo(routes);
+        new CertificatePages(api, writer).addTo(routes);
         new AuditPages(api, writer).addTo(routes);
         new KeyUsagePages(api, writer).addTo(routes);
         return routes;

@@ -23,19 +23,33 @@ final class CertificatePages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page(PATH, this::certificates);
-        routes.change(Change.of(PATH + "/enrol", AdminOperation.OPERATOR_CERTIFICATE_CREATE, PATH, "").with("name", "certificate"));
-        routes.change(Change.of(PATH + "/revoke", AdminOperation.OPERATOR_CERTIFICATE_REVOKE, PATH, "").with("name", "serial"));
+        routes.change(Change.of(PATH + "/enrol", AdminOperation.OPERATOR_CERTIFICATE_CREATE, PATH, "")
+                .with("name", "certificate"));
+        routes.change(Change.of(PATH + "/revoke", AdminOperation.OPERATOR_CERTIFICATE_REVOKE, PATH, "")
+                .with("name", "serial"));
     }
 
     private Page certificates(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.OPERATORS, "Operators", "craton-admin operator certificate list");
-        boolean revoked = parameters.queryParam("show").filter("revoked"::equals).isPresent();
-        return writer.answered(api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of(), Map.of()), frame, found -> {
-            List<JsonNode> rows = found.path(revoked ? "revocations" : "certificates").valueStream()
-                    .filter(row -> !row.path("state").asText().equals("revoked"))
-                    .toList()
-                    .reversed();
-            return writer.page("operator-certificates.jte", frame, Map.of("revoked", revoked, "list", Listing.of(PATH, parameters, rows, Map.of(), "", PAGE_SIZE)));
-        });
+        boolean revoked =
+                parameters.queryParam("show").filter("revoked"::equals).isPresent();
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of(), Map.of()),
+                frame,
+                found -> {
+                    List<JsonNode> rows = found.path(revoked ? "revocations" : "certificates")
+                            .valueStream()
+                            .filter(row -> !row.path("state").asText().equals("revoked"))
+                            .toList()
+                            .reversed();
+                    return writer.page(
+                            "operator-certificates.jte",
+                            frame,
+                            Map.of(
+                                    "revoked",
+                                    revoked,
+                                    "list",
+                                    Listing.of(PATH, parameters, rows, Map.of(), "", PAGE_SIZE)));
+                });
     }
 }

@@ -29,7 +29,7 @@ final class AuditSubscription {
     private static final Permission PERMISSION =
             AdminOperation.AUDIT_FOLLOW.permission().orElseThrow();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(400);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final SessionGate gate;

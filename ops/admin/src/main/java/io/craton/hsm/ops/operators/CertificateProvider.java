@@ -40,14 +40,15 @@ public record CertificateProvider(
      * @throws IllegalArgumentException with a one-line message if the settings are inconsistent
      * @throws io.craton.hsm.core.tls.TlsFilesException with a one-line message if a file is unusable
      */
-    public static CertificateProvider of(Admin admin, AccessRules rules) {
+    public static CertificateProvider of(Admin admin, OperatorSettingsService service) {
+        AccessRules rules = service.lastKnown();
         CertificateSettings settings = new CertificateSettings(
                 NAME,
                 Set.copyOf(PemFiles.certificates(admin.operators().authorities())),
                 admin.operators().revocationLists(),
                 !admin.operators().revocationLists().isEmpty());
         return new CertificateProvider(
-                new CertificateAuthenticator(settings, Clock.systemUTC()),
+                new CertificateAuthenticator(settings, service.certificates()::current, Clock.systemUTC()),
                 rules.mapping(NAME),
                 rules.settings().policy().secondFactorOf(NAME),
                 rules.revision());

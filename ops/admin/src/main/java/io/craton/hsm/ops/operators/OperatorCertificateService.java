@@ -40,8 +40,16 @@ public final class OperatorCertificateService {
             "operator-certificates",
             CertificateRegistry.BLANK,
             CertificateRegistry::after,
-            new PersistedType<>("operator-certificates.state", CertificateRegistry.class, CertificateCodec::encode, CertificateCodec::decode),
-            new PersistedType<>("operator-certificates.event", CertificateEvent.class, CertificateCodec::encodeEvent, CertificateCodec::decodeEvent));
+            new PersistedType<>(
+                    "operator-certificates.state",
+                    CertificateRegistry.class,
+                    CertificateCodec::encode,
+                    CertificateCodec::decode),
+            new PersistedType<>(
+                    "operator-certificates.event",
+                    CertificateEvent.class,
+                    CertificateCodec::encodeEvent,
+                    CertificateCodec::decodeEvent));
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorCertificateService.class);
 
@@ -58,7 +66,8 @@ public final class OperatorCertificateService {
         /** A node that has just joined, or has missed the upgrade, does not know the level yet. */
         boolean isEnabled() throws UnavailableException {
             return Feature.OPERATOR_CERTIFICATES.isIn(knownLevel.get())
-                    || Feature.OPERATOR_CERTIFICATES.isIn(agreed.state(ClusterUpgrade.KIND).follow(READ_TIMEOUT));
+                    || Feature.OPERATOR_CERTIFICATES.isIn(
+                            agreed.state(ClusterUpgrade.KIND).follow(READ_TIMEOUT));
         }
     }
 
@@ -98,11 +107,15 @@ public final class OperatorCertificateService {
      * @param subscribe registers a listener for the changes that the local replica of meta applies, and returns the
      *     action that removes it
      */
-    public Following follow(AgreedStates agreed, Supplier<ClusterLevel> knownLevel, Function<Runnable, Runnable> subscribe) {
+    public Following follow(
+            AgreedStates agreed, Supplier<ClusterLevel> knownLevel, Function<Runnable, Runnable> subscribe) {
         Source followed = new Source(agreed, knownLevel);
         source = followed;
         Semaphore changes = new Semaphore(1);
-        Thread reader = Thread.ofPlatform().daemon().name("craton-operator-certificates").start(() -> readAfterChanges(followed, changes));
+        Thread reader = Thread.ofPlatform()
+                .daemon()
+                .name("craton-operator-certificates")
+                .start(() -> readAfterChanges(followed, changes));
         Runnable unsubscribe = subscribe.apply(changes::release);
         return () -> {
             source = null;
@@ -150,7 +163,10 @@ public final class OperatorCertificateService {
             try {
                 PrivateFile.replace(copy, CertificateCodec.encode(registry));
             } catch (IOException e) {
-                LOG.warn("cannot write {}; after a restart without a majority, revocations may be missing: {}", copy, e.toString());
+                LOG.warn(
+                        "cannot write {}; after a restart without a majority, revocations may be missing: {}",
+                        copy,
+                        e.toString());
             }
         }
     }
@@ -178,8 +194,10 @@ public final class OperatorCertificateService {
     }
 
     /** Commits a change, which is in force on this node when this returns. Requires {@link #isEnabled}. */
-    public <A> A change(Function<CertificateRegistry, AgreedState.Change<CertificateEvent, A>> decide) throws UnavailableException {
-        AgreedState<CertificateRegistry, CertificateEvent> state = following().agreed().state(KIND);
+    public <A> A change(Function<CertificateRegistry, AgreedState.Change<CertificateEvent, A>> decide)
+            throws UnavailableException {
+        AgreedState<CertificateRegistry, CertificateEvent> state =
+                following().agreed().state(KIND);
         A answer = state.change(CHANGE_TIMEOUT, decide);
         adopt(state.read(CHANGE_TIMEOUT));
         return answer;

@@ -47,6 +47,7 @@ public final class OperatorSettingsService {
     private final Path copy;
     private final ProviderSecrets secrets;
     private final OperatorTrail trail;
+    private final OperatorCertificateService certificates;
 
     /** Null while the node starts or rejoins the cluster. */
     private volatile @Nullable SettingsStore store;
@@ -68,6 +69,7 @@ public final class OperatorSettingsService {
         this.copy = configuration.node().dataDirectory().resolve(COPY);
         this.secrets = new ProviderSecrets(key);
         this.trail = trail;
+        this.certificates = new OperatorCertificateService(configuration.node().dataDirectory());
         this.rules = new AccessRules(Files.exists(copy) ? read(copy) : file.settings());
     }
 
@@ -227,6 +229,10 @@ public final class OperatorSettingsService {
 
     private static OperatorStateUnavailableException unavailable(String cause) {
         return new OperatorStateUnavailableException(cause, new IllegalStateException(cause));
+    }
+
+    public OperatorCertificateService certificates() {
+        return certificates;
     }
 
     public ProviderSecrets secrets() {

@@ -31,7 +31,7 @@ final class ProviderPool implements SignInProviders.Source {
         this.cluster = configuration.cluster().name();
         this.settings = settings;
         AccessRules rules = settings.lastKnown();
-        this.certificate = configuration.admin().map(admin -> CertificateProvider.of(admin, rules));
+        this.certificate = configuration.admin().map(admin -> CertificateProvider.of(admin, settings));
         this.providers = open(rules);
         this.following = settings.follow(store);
     }

@@ -56,7 +56,7 @@ final class SettingsNode implements AutoCloseable {
                 () -> new ClusterLevel(Feature.APPROVALS.level()),
                 trail.operators(),
                 Clock.systemUTC());
-        certificates = CertificateProvider.of(configuration.admin().orElseThrow(), settings.lastKnown());
+        certificates = CertificateProvider.of(configuration.admin().orElseThrow(), settings);
         routes = Api.routes(
                 configuration,
                 FakeNode.with(signIn, approvals).with(settings),

@@ -11,6 +11,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.ops.api.FakeNode;
 import io.craton.hsm.ops.console.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,8 @@ class ApprovalPageTest {
                         Map.of(
                                 "closed",
                                 false,
+                                "approvable",
+                                List.of("b2"),
                                 "approvals",
                                 new Listing<>(
                                         "/approvals",

@@ -42,7 +42,8 @@ record CertificateWriter(BigInteger serial, X500Principal issuer, Instant notBef
     }
 
     /** @param extensions their encodings, one after another, in hexadecimal */
-    byte[] sign(X500Principal subject, PublicKey key, String extensions, PrivateKey signer) throws GeneralSecurityException {
+    byte[] sign(X500Principal subject, PublicKey key, String extensions, PrivateKey signer)
+            throws GeneralSecurityException {
         byte[] signed = der(
                 SEQUENCE,
                 hex(VERSION_3),
@@ -63,7 +64,9 @@ record CertificateWriter(BigInteger serial, X500Principal issuer, Instant notBef
     private static byte[] time(Instant instant) {
         String text = TIME.format(instant);
         boolean isShort = instant.atZone(ZoneOffset.UTC).getYear() < 2050;
-        return der(isShort ? UTC_TIME : GENERALIZED_TIME, text.substring(isShort ? 2 : 0).getBytes(StandardCharsets.US_ASCII));
+        return der(
+                isShort ? UTC_TIME : GENERALIZED_TIME,
+                text.substring(isShort ? 2 : 0).getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Tag, length and content (X.690, section 8.1), for less than 64 KiB of content. */
@@ -90,7 +93,8 @@ record CertificateWriter(BigInteger serial, X500Principal issuer, Instant notBef
     }
 
     static String pem(String label, byte[] der) {
-        String text = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
+        String text = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(der);
         return "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n";
     }
 }

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.cli;
 
+import io.craton.hsm.ops.program.ExitCode;
+
 /** A command failed. The message is one line for the user and contains no secrets. */
 public final class CliException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -22,6 +24,11 @@ public final class CliException extends Exception {
     /** Whether the API returned this problem type. */
     boolean hasKind(String expected) {
         return kind.equals(expected);
+    }
+
+    /** Whether the command certainly had no effect. */
+    boolean isRefusal() {
+        return exitCode == ExitCode.USAGE || exitCode == ExitCode.DENIED || hasKind("conflict") || hasKind("full");
     }
 
     public int exitCode() {

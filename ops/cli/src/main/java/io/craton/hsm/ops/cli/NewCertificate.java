@@ -41,25 +41,35 @@ final class NewCertificate {
     /** The extension for the extended key usage clientAuth. */
     private static final String CLIENT = "30130603551d25040c300a06082b06010505070302";
 
-    @Option(names = "--group", paramLabel = "NAME", description = "A group that has roles as ou=NAME, such as auditors. Can be repeated.")
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "A group that has roles as ou=NAME, such as auditors. Can be repeated.")
     private List<String> groups = new ArrayList<>();
 
     @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
     private @Nullable Integer days;
 
-    @Option(names = "--out", paramLabel = "DIRECTORY", description = "Where to write NAME.pem and NAME.key (default: the current directory).")
+    @Option(
+            names = "--out",
+            paramLabel = "DIRECTORY",
+            description = "Where to write NAME.pem and NAME.key (default: the current directory).")
     private @Nullable Path out;
 
     @Option(names = "--pkcs12", description = "Also write NAME.p12 for a browser. It needs a password.")
     private boolean pkcs12;
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "Read the password of NAME.p12" + SecretSource.HELP)
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "Read the password of NAME.p12" + SecretSource.HELP)
     private @Nullable String passwordFile;
 
     /** @param files the certificate comes first */
     record Written(List<Path> files, String fingerprint) {
         String words() {
-            return "Wrote " + files.stream().map(Path::toString).collect(Collectors.joining(", ")) + ". SHA-256 of the certificate: " + fingerprint + ".";
+            return "Wrote " + files.stream().map(Path::toString).collect(Collectors.joining(", "))
+                    + ". SHA-256 of the certificate: " + fingerprint + ".";
         }
 
         void delete() throws IOException {
@@ -83,7 +93,8 @@ final class NewCertificate {
                 now.minus(CLOCK_SKEW),
                 now.plus(lifetime()));
         KeyPair keys = CertificateWriter.newKeyPair();
-        byte[] certificate = writer.sign(subject(name), keys.getPublic(), CertificateWriter.SIGNS_DATA + CLIENT, keys.getPrivate());
+        byte[] certificate =
+                writer.sign(subject(name), keys.getPublic(), CertificateWriter.SIGNS_DATA + CLIENT, keys.getPrivate());
         if (pkcs12) {
             PrivateFile.replace(files.getLast(), pkcs12(name, keys, certificate));
         }
@@ -98,7 +109,9 @@ final class NewCertificate {
 
     private List<Path> files(String name) throws CliException {
         if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N} ._@'-]{0,63}")) {
-            throw new CliException(ExitCode.USAGE, "a name has 1 to 64 letters, digits, spaces and . _ @ ' -, and starts with a letter or digit");
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "a name has 1 to 64 letters, digits, spaces and . _ @ ' -, and starts with a letter or digit");
         }
         if (passwordFile != null && !pkcs12) {
             throw new CliException(ExitCode.USAGE, "--password-file requires --pkcs12");
@@ -111,7 +124,9 @@ final class NewCertificate {
                 .stream().map(extension -> directory.resolve(name + extension)).toList();
         for (Path file : files) {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new CliException(ExitCode.USAGE, file + " exists; use another --out, or enrol the existing certificate with 'create --from'");
+                throw new CliException(
+                        ExitCode.USAGE,
+                        file + " exists; use another --out, or enrol the existing certificate with 'create --from'");
             }
         }
         return files;
@@ -126,18 +141,23 @@ final class NewCertificate {
 
     private X500Principal subject(String name) {
         return new X500Principal("CN=" + Rdn.escapeValue(name)
-                + groups.stream().map(group -> ",OU=" + Rdn.escapeValue(group.replaceFirst("^ou=", ""))).collect(Collectors.joining()));
+                + groups.stream()
+                        .map(group -> ",OU=" + Rdn.escapeValue(group.replaceFirst("^ou=", "")))
+                        .collect(Collectors.joining()));
     }
 
-    private byte[] pkcs12(String name, KeyPair keys, byte[] certificate) throws CliException, IOException, GeneralSecurityException {
+    private byte[] pkcs12(String name, KeyPair keys, byte[] certificate)
+            throws CliException, IOException, GeneralSecurityException {
         char[] password = SecretSource.readNew(passwordFile, "Password of the PKCS#12 file");
         try {
             if (password.length < MIN_PASSWORD_LENGTH) {
-                throw new CliException(ExitCode.USAGE, "the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
+                throw new CliException(
+                        ExitCode.USAGE, "the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
             }
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
-            Certificate parsed = CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate));
+            Certificate parsed =
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate));
             store.setKeyEntry(name, keys.getPrivate(), password, new Certificate[] {parsed});
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             store.store(bytes, password);

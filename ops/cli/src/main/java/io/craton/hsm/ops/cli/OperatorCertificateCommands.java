@@ -37,15 +37,22 @@ final class OperatorCertificateCommands {
         @Override
         public Integer call() throws CliException {
             JsonNode found = request();
-            print(found, () -> certificates(found) + (found.path("revocations").isEmpty() ? "" : "\n" + revocations(found)));
+            print(
+                    found,
+                    () -> certificates(found) + (found.path("revocations").isEmpty() ? "" : "\n" + revocations(found)));
             return ExitCode.OK;
         }
 
         private static String certificates(JsonNode found) {
             TextTable table = new TextTable("NAME", "SERIAL", "STATE", "ROLES", "EXPIRES", "CREATED BY");
             for (JsonNode it : found.path("certificates")) {
-                table.row(it.path("name").asText(), it.path("serial").asText(), it.path("state").asText(),
-                        ClusterText.joined(it.path("roles")), it.path("expires").asText(), it.path("createdBy").asText());
+                table.row(
+                        it.path("name").asText(),
+                        it.path("serial").asText(),
+                        it.path("state").asText(),
+                        ClusterText.joined(it.path("roles")),
+                        it.path("expires").asText(),
+                        it.path("createdBy").asText());
             }
             return table.toString();
         }
@@ -54,19 +61,27 @@ final class OperatorCertificateCommands {
             TextTable table = new TextTable("REVOKED", "SERIAL", "AT", "BY");
             for (JsonNode it : found.path("revocations")) {
                 String serial = it.path("serial").asText();
-                table.row(it.path("name").asText(), serial.isEmpty() ? "all" : serial, it.path("revokedAt").asText(), it.path("revokedBy").asText());
+                table.row(
+                        it.path("name").asText(),
+                        serial.isEmpty() ? "all" : serial,
+                        it.path("revokedAt").asText(),
+                        it.path("revokedBy").asText());
             }
             return table.toString();
         }
     }
 
-    @Command(name = "create", description = {
-        "Generate a key and a certificate on this machine, and enrol the certificate in the cluster. The key is never sent.",
-        "For another person, let them run 'operator certificate request', and use --from.",
-        "",
-        "Examples:",
-        "  craton-admin operator certificate create monitor --group viewers",
-        "  craton-admin operator certificate create alice --from alice.pem"})
+    @Command(
+            name = "create",
+            description = {
+                "Generate a key and a certificate on this machine, and enrol the certificate in the cluster. The key is never sent.",
+                "For another person, let them run 'operator certificate request', and use --from.",
+                "A certificate with permissions that you lack, or for a security officer, needs an approval.",
+                "",
+                "Examples:",
+                "  craton-admin operator certificate create monitor --group viewers",
+                "  craton-admin operator certificate create alice --from alice.pem"
+            })
     static final class Create extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "The operator.")
         private String name = "";
@@ -82,7 +97,8 @@ final class OperatorCertificateCommands {
             AdminClient client = client();
             if (from != null) {
                 if (fresh.isGiven()) {
-                    throw new CliException(ExitCode.USAGE, "--from cannot be combined with options for a new certificate");
+                    throw new CliException(
+                            ExitCode.USAGE, "--from cannot be combined with options for a new certificate");
                 }
                 return enrol(client, from, "");
             }
@@ -103,7 +119,11 @@ final class OperatorCertificateCommands {
         private int enrol(AdminClient client, Path file, String suffix) throws CliException, GeneralSecurityException {
             // The file may also contain a key, so only the parsed certificate is sent.
             try (RequestBody body = new RequestBody().put("name", name)) {
-                body.put("certificate", CertificateWriter.pem("CERTIFICATE", PemFiles.certificates(file).getFirst().getEncoded()));
+                body.put(
+                        "certificate",
+                        CertificateWriter.pem(
+                                "CERTIFICATE",
+                                PemFiles.certificates(file).getFirst().getEncoded()));
                 JsonNode enrolled = client.send(AdminOperation.OPERATOR_CERTIFICATE_CREATE, body);
                 return done(enrolled, enrolled.path("words").asText() + suffix);
             } catch (TlsFilesException e) {
@@ -112,10 +132,13 @@ final class OperatorCertificateCommands {
         }
     }
 
-    @Command(name = "request", description = {
-        "Generate a key and a certificate for yourself. This needs no connection. Send NAME.pem to a security officer, who enrols it.",
-        "",
-        "Example: craton-admin operator certificate request alice --group auditors --pkcs12"})
+    @Command(
+            name = "request",
+            description = {
+                "Generate a key and a certificate for yourself. This needs no connection. Send NAME.pem to a security officer, who enrols it.",
+                "",
+                "Example: craton-admin operator certificate request alice --group auditors --pkcs12"
+            })
     static final class Request extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Your name as an operator.")
         private String name = "";
@@ -128,20 +151,29 @@ final class OperatorCertificateCommands {
             NewCertificate.Written written = fresh.write(name);
             String certificate = written.files().getFirst().toString();
             return done(
-                    JsonNodeFactory.instance.objectNode().put("certificate", certificate).put("fingerprint", written.fingerprint()),
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put("certificate", certificate)
+                            .put("fingerprint", written.fingerprint()),
                     written.words() + " Send only " + certificate + " to a security officer.");
         }
     }
 
-    @Command(name = "revoke", description = {
-        "Revoke the certificates of an operator on all nodes, including those of a CA, and end their sign-ins.",
-        "",
-        "Example: craton-admin operator certificate revoke alice"})
+    @Command(
+            name = "revoke",
+            description = {
+                "Revoke the certificates of an operator on all nodes, including those of a CA, and end their sign-ins.",
+                "",
+                "Example: craton-admin operator certificate revoke alice"
+            })
     static final class Revoke extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "The operator: the common name in the certificate.")
         private String name = "";
 
-        @Option(names = "--serial", paramLabel = "HEX", description = "Revoke only the certificate with this serial number.")
+        @Option(
+                names = "--serial",
+                paramLabel = "HEX",
+                description = "Revoke only the certificate with this serial number.")
         private @Nullable String serial;
 
         @Mixin
@@ -149,7 +181,8 @@ final class OperatorCertificateCommands {
 
         @Override
         public Integer call() throws CliException {
-            confirmation.require(() -> "This permanently revokes " + (serial == null ? "all certificates" : "a certificate") + " of " + name + ".");
+            confirmation.require(() -> "This permanently revokes "
+                    + (serial == null ? "all certificates" : "a certificate") + " of " + name + ".");
             try (RequestBody body = new RequestBody().put("name", name)) {
                 if (serial != null) {
                     body.put("serial", serial);

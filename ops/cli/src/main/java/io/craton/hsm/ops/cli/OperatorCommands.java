@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code operator} commands: operators, their sign-ins and identity providers. */
 @Command(
         name = "operator",
-        description = "Manage operators: roles, sign-in providers, sessions and second factors.",
+        description = "Manage operators: roles, certificates, sign-in providers, sessions and second factors.",
         subcommands = {
             OperatorCommands.List.class,
             OperatorCommands.Unlock.class,
@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
             RoleCommands.Policy.class,
             OperatorCommands.Providers.class,
             ProviderCommands.class,
+            OperatorCertificateCommands.class,
             OperatorCommands.Test.class
         })
 final class OperatorCommands {

@@ -68,7 +68,8 @@ final class AdminEndpoint implements AutoCloseable {
         Admin admin = configuration.admin().orElseThrow();
         try (CloseStack started = new CloseStack()) {
             OperatorSettingsService settings = node.operatorSettings().orElseThrow();
-            CertificateProvider provider = CertificateProvider.of(admin, settings.lastKnown());
+            CertificateProvider provider = CertificateProvider.of(admin, settings);
+            tls.alsoTrust(settings.certificates()::isEnrolled);
             CertificateGate certificates =
                     new CertificateGate(() -> provider.under(settings.current()), node::operators);
             SessionGate gate = new SessionGate(node::operators, certificates);

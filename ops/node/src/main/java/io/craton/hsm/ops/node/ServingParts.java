@@ -54,6 +54,8 @@ import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
 import io.craton.hsm.ops.operators.FormerTotpSeals;
+import io.craton.hsm.ops.operators.OperatorCertificateService;
+import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import io.craton.hsm.ops.upgrade.KnownLevel;
@@ -83,6 +85,7 @@ final class ServingParts implements AutoCloseable {
     static final List<AgreedKind<?, ?>> AGREED = List.of(
             AgreedOperators.KIND,
             AgreedSettings.KIND,
+            OperatorCertificateService.KIND,
             ClusterUpgrade.KIND,
             KeyReplacement.KIND,
             Leaving.KIND,
@@ -100,6 +103,7 @@ final class ServingParts implements AutoCloseable {
     private final AgreedStates agreed;
     private final AgreedOperators operators;
     private final OperatorSignInService signIn;
+    private final Following certificateChanges;
     private final ClusterUpgrade upgrade;
     private final KeyReplacement keys;
     private final ApprovalService approvals;
@@ -120,6 +124,7 @@ final class ServingParts implements AutoCloseable {
             AgreedStates agreed,
             AgreedOperators operators,
             OperatorSignInService signIn,
+            Following certificateChanges,
             ClusterUpgrade upgrade,
             KeyReplacement keys,
             ApprovalService approvals,
@@ -133,6 +138,7 @@ final class ServingParts implements AutoCloseable {
         this.agreed = agreed;
         this.operators = operators;
         this.signIn = signIn;
+        this.certificateChanges = certificateChanges;
         this.upgrade = upgrade;
         this.keys = keys;
         this.approvals = approvals;
@@ -188,6 +194,10 @@ final class ServingParts implements AutoCloseable {
             AgreedStates agreed = started.add(AgreedStates.start(system, consensus, AGREED));
             leases.agreeIn(agreed.state(DowningLeases.KIND));
             AgreedOperators operators = new AgreedOperators(agreed.state(AgreedOperators.KIND));
+            Following certificateChanges = started.add(foundation
+                    .operatorSettings()
+                    .certificates()
+                    .follow(agreed, level::get, listener -> raft.addChangeListener(GroupId.META, listener)));
             OperatorSignInService signIn = started.add(OperatorSignInService.open(
                     configuration,
                     foundation.operatorSettings(),
@@ -235,6 +245,7 @@ final class ServingParts implements AutoCloseable {
                     agreed,
                     operators,
                     signIn,
+                    certificateChanges,
                     upgrade,
                     keys,
                     approvals,
@@ -285,6 +296,7 @@ final class ServingParts implements AutoCloseable {
                         new FormerTotpSeals(clusterKey)::again,
                         _ -> new SignInEvent.PendingDropped(List.of())),
                 AgreedSettings.journal(agreed, clusterKey),
+                OperatorCertificateService.journal(agreed),
                 new AgreedJournal<>(
                         agreed.state(ClusterUpgrade.KIND),
                         ClusterUpgrade.KIND,
@@ -448,6 +460,7 @@ final class ServingParts implements AutoCloseable {
         keys.close();
         upgrade.close();
         signIn.close();
+        certificateChanges.close();
         agreed.close();
         admin.close();
         node.close();

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
+import io.craton.hsm.raft.storage.Founding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,6 +39,8 @@ class DisasterIT {
             cluster.craton("kill", "n3");
 
             Files.move(cluster.home().resolve("n1/data"), cluster.home().resolve("n1/lost"));
+            // As in a directory that 'init' has prepared.
+            Founding.order(cluster.home().resolve("n1/data/raft"));
             rename(cluster, "n1", "restored");
             cluster.craton("restore", "--config", configuration(cluster, "n1"), backup.toString());
             cluster.craton("start", "n1");

@@ -11,6 +11,7 @@ import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.auth.approval.ApprovalEvent;
+import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.core.FreePorts;
@@ -52,6 +53,7 @@ class PersistedTypesTest {
             new ClusterKeyEvent.Stored(Octets.wrap(new byte[8]), "n1"),
             new ApplicationEvent.Renewed(),
             new LeavingEvent.Gone("n1"),
+            new CertificateEvent.Renewed(),
             new AlertEvent.BackupMade(1),
             new Hold("lease", "n1", 1),
             new AuditTreeEvent.Renewed("n1"),

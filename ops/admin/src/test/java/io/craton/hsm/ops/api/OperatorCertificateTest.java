@@ -1,0 +1,266 @@
+package io.craton.hsm.ops.api;
+
+import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_LIST;
+import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
+import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_CREATE;
+import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_REVOKE;
+import static io.craton.hsm.core.admin.AdminOperation.ROLE_GRANT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.auth.Authenticator.Identification;
+import io.craton.hsm.auth.Credentials;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.ops.config.NodeFiles;
+import io.craton.hsm.ops.http.RouteCaller.Caller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.operators.CertificateProvider;
+import io.craton.hsm.ops.operators.MemorySettings;
+import io.craton.hsm.ops.operators.OperatorCertificateService;
+import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
+import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Enrolling and revoking through the API. The tests share one registry, so each uses its own names. */
+class OperatorCertificateTest {
+    private static final String CLIENT = "extendedKeyUsage=clientAuth";
+    private static final Caller BREAK_GLASS =
+            new Caller(new Operator(BreakGlass.ID, BreakGlass.ROLES, Operator.SecondFactorUse.EXEMPT), "192.0.2.2");
+
+    private static AgreedCluster cluster;
+
+    @TempDir
+    Path directory;
+
+    private final MemorySettings store = new MemorySettings();
+    private volatile int level = Feature.OPERATOR_CERTIFICATES.level();
+    private TestAuthority authority;
+    private NodeFiles files;
+    private SettingsNode node;
+    private Following following;
+
+    @BeforeAll
+    static void startCluster(@TempDir Path folder) {
+        cluster = new AgreedCluster(folder, List.of(ClusterUpgrade.KIND, OperatorCertificateService.KIND));
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        authority = TestAuthority.create(directory, "operators");
+        files = new NodeFiles(directory)
+                .with("admin.port", "7100")
+                .with("admin.operators.authorities", "\"" + authority.certificate() + "\"")
+                .with("admin.operators.revocation-lists", "none")
+                .with("admin.operators.roles", """
+                        [{group = "ou=officers", roles = [security-officer]}, {group = "ou=viewers", roles = [viewer]},
+                         {group = "ou=crypto", roles = [crypto-officer]},
+                         {group = "ou=approvers", roles = [approver, security-officer]}]""");
+        node = new SettingsNode(files, authority, store);
+        following = follow(node.settings.certificates(), "n1");
+    }
+
+    private Following follow(OperatorCertificateService service, String name) {
+        return service.follow(cluster.node(name).states(), () -> new ClusterLevel(level), _ -> () -> {});
+    }
+
+    @AfterEach
+    void stop() {
+        following.close();
+        node.close();
+    }
+
+    @Test
+    void trustsACertificateOnEveryNodeFromItsEnrolmentUntilItsRevocation() throws Exception {
+        Path monitor = selfSigned("/CN=monitor/OU=viewers");
+        OperatorCertificateService other =
+                new OperatorCertificateService(Files.createDirectory(directory.resolve("n2")));
+        try (Following _ = follow(other, "n2")) {
+            assertThat(isAccepted(monitor)).isFalse();
+
+            assertStatus(200, enrol(olga(), "monitor", monitor));
+            assertThat(isAccepted(monitor)).isTrue();
+            assertThat(isAccepted(selfSigned("/CN=monitor/OU=viewers"))).isFalse();
+            await().atMost(Duration.ofMinutes(1)).until(() -> other.isEnrolled(parse(monitor)));
+
+            assertStatus(200, node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'MONITOR'}"));
+            assertThat(isAccepted(monitor)).isFalse();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() ->
+                            other.current().find(parse(monitor)).orElseThrow().revoked());
+        }
+        assertStatus(409, enrol(BREAK_GLASS, "monitor", monitor));
+        Path replacement = selfSigned("/CN=monitor/OU=viewers");
+        assertStatus(200, enrol(BREAK_GLASS, "monitor", replacement));
+        assertThat(isAccepted(replacement)).isTrue();
+    }
+
+    @Test
+    void revokesACertificateOfTheCaBySerialNumberAndRemembersItWithoutTheCluster() throws Exception {
+        X509Certificate lost = node.holder("lena", "viewers").chain().getFirst();
+        Path kept = authority.issueIn("lena", "viewers").certificate();
+        String serial = "00" + lost.getSerialNumber().toString(16);
+
+        assertStatus(200, node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, Map.of("name", "lena", "serial", serial)));
+        assertStatus(400, node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'lena','serial':''}"));
+        stop();
+        node = new SettingsNode(files, authority, store);
+
+        assertThat(isAccepted(lost)).isFalse();
+        assertThat(isAccepted(kept)).isTrue();
+    }
+
+    @Test
+    void needsAnApprovalForPermissionsThatTheOfficerLacks() throws Exception {
+        Path carl = selfSigned("/CN=carl/OU=crypto");
+
+        assertStatus(202, enrol(olga(), "carl", carl));
+        assertThat(isAccepted(carl)).isFalse();
+        assertThat(node.get(anne(), APPROVAL_LIST)
+                        .at("/approvals/0/description")
+                        .asText())
+                .startsWith("Enrol a certificate for operator \"carl\" as crypto-officer until ");
+        assertThat(node.get(anne(), APPROVAL_LIST).path("approvable")).hasSize(1);
+        assertThat(node.get(node.holder("carl", "approvers"), APPROVAL_LIST).path("approvable"))
+                .isEmpty();
+
+        assertStatus(200, node.approve(anne()));
+        await().atMost(Duration.ofMinutes(1)).until(() -> isAccepted(carl));
+    }
+
+    @Test
+    void anOfficerCannotGainRolesOrVotesThroughASecondIdentity() throws Exception {
+        assertStatus(202, enrol(olga(), "twin", selfSigned("/CN=twin/OU=officers")));
+        assertStatus(202, enrol(anne(), "twin", selfSigned("/CN=twin/OU=approvers")));
+        assertStatus(200, enrol(olga(), "puppet", selfSigned("/CN=puppet/OU=viewers/OU=later")));
+        assertStatus(
+                202,
+                node.post(olga(), ROLE_GRANT, "{'provider':'certificate','name':'puppet','roles':['crypto-officer']}"));
+        assertStatus(
+                202,
+                node.post(
+                        olga(),
+                        ROLE_GRANT,
+                        "{'provider':'certificate','group':'ou=later','roles':['security-officer']}"));
+
+        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'token.destroy','approvers':2}"));
+        assertStatus(202, enrol(olga(), "third", selfSigned("/CN=third/OU=viewers")));
+        assertThat(node.get(olga(), APPROVAL_LIST).findValuesAsText("needed")).contains("2");
+    }
+
+    @Test
+    void anOfficerCannotTakeTheNameOfAnotherOperatorAlone() throws Exception {
+        assertStatus(200, enrol(olga(), "vera", selfSigned("/CN=vera/OU=viewers")));
+
+        assertStatus(202, enrol(olga(), "Vera", selfSigned("/CN=Vera/OU=viewers")));
+        assertStatus(403, enrol(olga(), "break-glass", selfSigned("/CN=break-glass/OU=viewers")));
+        assertStatus(400, enrol(olga(), "harmless", selfSigned("/CN=anne/OU=viewers")));
+    }
+
+    @Test
+    void anOfficerRenewsTheirOwnCertificateButAddsNoGroup() throws Exception {
+        Caller rita = node.holder("rita", "officers");
+
+        assertStatus(403, enrol(rita, "rita", selfSigned("/CN=rita/OU=officers/OU=crypto")));
+        assertStatus(403, enrol(rita, "rita", selfSigned("/CN=rita/OU=officers/OU=unassigned")));
+        assertStatus(200, enrol(rita, "rita", selfSigned("/CN=rita/OU=officers")));
+    }
+
+    @Test
+    void refusesUnusableCertificatesAndPrivateKeys() throws Exception {
+        assertStatus(400, enrol(olga(), "x", selfSigned("/CN=x/OU=viewers", 826, CLIENT)));
+        assertStatus(400, enrol(olga(), "x", selfSigned("/CN=x/OU=viewers", 1, "extendedKeyUsage=serverAuth")));
+        assertStatus(400, enrol(olga(), "x", authority.issueIn("x", "viewers").certificate()));
+        assertStatus(409, enrol(olga(), "x", selfSigned("/CN=x/OU=mistyped")));
+        Path withKey = selfSigned("/CN=x/OU=viewers");
+        Files.writeString(withKey, Files.readString(withKey) + Files.readString(directory.resolve("last.key")));
+        assertStatus(400, enrol(olga(), "x", withKey));
+    }
+
+    @Test
+    void asksForAnUpgradeBelowItsFeatureLevel() throws Exception {
+        level--;
+
+        assertThat(enrol(olga(), "early", selfSigned("/CN=early/OU=viewers")).toString())
+                .contains("cluster upgrade");
+        assertThat(node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'early'}")
+                        .toString())
+                .contains("cluster upgrade");
+    }
+
+    private Caller olga() {
+        return node.holder("olga", "officers");
+    }
+
+    private Caller anne() {
+        return node.holder("anne", "approvers");
+    }
+
+    private Reply enrol(Caller caller, String name, Path certificate) throws Exception {
+        return node.post(
+                caller,
+                OPERATOR_CERTIFICATE_CREATE,
+                Map.of("name", name, "certificate", Files.readString(certificate)));
+    }
+
+    private static void assertStatus(int expected, Reply reply) {
+        assertThat(reply instanceof Reply.Refused refused ? refused.status() : 200)
+                .as(reply.toString())
+                .isEqualTo(expected);
+    }
+
+    private boolean isAccepted(Path certificate) throws Exception {
+        return isAccepted(parse(certificate));
+    }
+
+    private boolean isAccepted(X509Certificate certificate) throws Exception {
+        return CertificateProvider.of(files.load().admin().orElseThrow(), node.settings)
+                        .authenticator()
+                        .identify(new Credentials.ClientCertificate(List.of(certificate)))
+                instanceof Identification.Identified;
+    }
+
+    private static X509Certificate parse(Path certificate) {
+        return PemFiles.certificates(certificate).getFirst();
+    }
+
+    private Path selfSigned(String subject) throws Exception {
+        return selfSigned(subject, 824, CLIENT);
+    }
+
+    private Path selfSigned(String subject, int days, String usage) throws Exception {
+        Path file = Files.createTempFile(directory, "operator", ".pem");
+        String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout last.key"
+                + " -addext basicConstraints=CA:FALSE -addext %s -days %d -subj %s -out %s"
+                        .formatted(usage, days, subject, file.getFileName());
+        Process openssl = new ProcessBuilder(command.split(" "))
+                .directory(directory.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(openssl.waitFor(1, TimeUnit.MINUTES) && openssl.exitValue() == 0)
+                .isTrue();
+        return file;
+    }
+}
