@@ -29,7 +29,11 @@ final class AuditSubscription {
     private static final Permission PERMISSION =
             AdminOperation.AUDIT_FOLLOW.permission().orElseThrow();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(400);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
+
+    /** Shorter than the poll interval, so that a revocation ends the stream within a second. */
+    private static final Duration CERTIFICATE_RECHECK_INTERVAL = Duration.ofMillis(400);
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final SessionGate gate;
@@ -83,7 +87,8 @@ final class AuditSubscription {
 
     private void requirePermission() throws RefusedException {
         long revision = gate.revision();
-        if (revision == authorizedRevision && System.nanoTime() - authorizedNanos < RECHECK_INTERVAL.toNanos()) {
+        Duration interval = caller.chain().isEmpty() ? RECHECK_INTERVAL : CERTIFICATE_RECHECK_INTERVAL;
+        if (revision == authorizedRevision && System.nanoTime() - authorizedNanos < interval.toNanos()) {
             return;
         }
         if (!(gate.look(caller.chain(), caller.authorization()) instanceof Decision.Known(Operator operator)
