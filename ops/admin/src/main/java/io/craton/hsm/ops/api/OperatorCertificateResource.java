@@ -12,7 +12,6 @@ import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.OperatorResource.ActionResult;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.io.ByteArrayInputStream;
@@ -60,6 +59,9 @@ final class OperatorCertificateResource {
     /** The certificates of the configured CAs are not known to the cluster, and are not listed. */
     record OperatorCertificates(List<EnrolledEntry> certificates, List<RevocationEntry> revocations) {}
 
+    /** @param words the result, for people and for the audit log */
+    record CertificatesChanged(String words) implements Route.ResultOnRecord {}
+
     private final NodeAccess node;
 
     OperatorCertificateResource(NodeAccess node) {
@@ -78,14 +80,14 @@ final class OperatorCertificateResource {
                 new Route<>(
                                 AdminOperation.OPERATOR_CERTIFICATE_CREATE,
                                 CertificateEnrolment.class,
-                                ActionResult.class,
+                                CertificatesChanged.class,
                                 call -> ifEnabled(service -> enrol(service, call)))
                         .describedBy(
                                 call -> ifEnabled(service -> describeEnrolment(CertificateDuties.of(service), call))),
                 new Route<>(
                                 AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
                                 RevocationRequest.class,
-                                ActionResult.class,
+                                CertificatesChanged.class,
                                 call -> revocation(call).then(this::revoke))
                         .describedBy(call -> ifEnabled(_ -> revocation(call)
                                 .then(revocation -> RouteResult.of(ChangeSummary.of(
@@ -223,8 +225,8 @@ final class OperatorCertificateResource {
                                         .toList())));
     }
 
-    private static RouteResult<ActionResult> enrol(OperatorSettingsService service, ApiCall<CertificateEnrolment> call)
-            throws UnavailableException {
+    private static RouteResult<CertificatesChanged> enrol(
+            OperatorSettingsService service, ApiCall<CertificateEnrolment> call) throws UnavailableException {
         var rules = service.current();
         return service.certificates().change(registry -> {
             CertificateDuties duties = new CertificateDuties(rules, registry);
@@ -236,11 +238,11 @@ final class OperatorCertificateResource {
         });
     }
 
-    private static <T> Change<CertificateEvent, RouteResult<ActionResult>> change(
+    private static <T> Change<CertificateEvent, RouteResult<CertificatesChanged>> change(
             RouteResult<T> checked, Function<T, CertificateEvent> event, Function<T, String> words) {
         return new Change<>(
                 checked instanceof RouteResult.Value<T>(T value) ? List.of(event.apply(value)) : List.of(),
-                checked.then(value -> RouteResult.of(new ActionResult(true, words.apply(value)))));
+                checked.then(value -> RouteResult.of(new CertificatesChanged(words.apply(value)))));
     }
 
     private static RouteResult<CertificateRevocation> revocation(ApiCall<RevocationRequest> call) {
@@ -263,8 +265,8 @@ final class OperatorCertificateResource {
                 + " of operator " + quote(revocation.name());
     }
 
-    private RouteResult<ActionResult> revoke(CertificateRevocation revocation) {
-        RouteResult<ActionResult> revoked = ifEnabled(service -> service.certificates()
+    private RouteResult<CertificatesChanged> revoke(CertificateRevocation revocation) {
+        RouteResult<CertificatesChanged> revoked = ifEnabled(service -> service.certificates()
                 .change(registry -> change(
                         registry.hasRoomFor(revocation)
                                 ? RouteResult.of(revocation)

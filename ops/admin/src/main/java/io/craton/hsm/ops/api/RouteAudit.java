@@ -45,7 +45,7 @@ public final class RouteAudit {
         }
         return trail.write(
                         person,
-                        act(route, call).with(outcome(answer)).with(approval(answer)),
+                        withNew(act(route, call), outcome(answer)).with(approval(answer)),
                         result(answer),
                         call.requestId())
                 ? answer
@@ -98,6 +98,14 @@ public final class RouteAudit {
             case RouteResult.Pending<?> _ -> "APPROVAL_PENDING";
             case RouteResult.Approved<?> approved -> result(approved.answer());
         };
+    }
+
+    /** A response may repeat fields of its request. */
+    private static Act withNew(Act act, List<Act.Detail> more) {
+        return act.with(more.stream()
+                .filter(detail ->
+                        act.details().stream().noneMatch(known -> known.name().equals(detail.name())))
+                .toList());
     }
 
     private static List<Act.Detail> outcome(RouteResult<?> answer) {

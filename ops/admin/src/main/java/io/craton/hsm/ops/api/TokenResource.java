@@ -43,7 +43,7 @@ final class TokenResource {
     record PinPolicyRequest(Integer minPinLength) implements Route.OnRecord {}
 
     /** @param words the result, for people */
-    record TokenChanged(int slot, String label, String words) {}
+    record TokenChanged(int slot, String label, String words) implements Route.ResultOnRecord {}
 
     private final NodeAccess node;
     private final SlotReader slots;
