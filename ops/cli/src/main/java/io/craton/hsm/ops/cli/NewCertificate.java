@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
-import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
@@ -35,7 +34,7 @@ final class NewCertificate {
     private static final int DEFAULT_DAYS = 90;
     private static final int MAX_DAYS = 824;
     private static final int MIN_PASSWORD_LENGTH = 12;
-    private static final int SERIAL_BITS = 127;
+    private static final int SERIAL_BYTES = 16;
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     /** The extension for the extended key usage clientAuth. */
@@ -87,12 +86,14 @@ final class NewCertificate {
     Written write(String name) throws CliException, IOException, GeneralSecurityException {
         List<Path> files = files(name);
         Instant now = Instant.now();
+        KeyPair keys = CertificateWriter.newKeyPair();
         CertificateWriter writer = new CertificateWriter(
-                new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS - 1),
+                // Each certificate has a new key, so this is unique.
+                new BigInteger(1, Sha256.newDigest().digest(keys.getPublic().getEncoded()), 0, SERIAL_BYTES),
                 new X500Principal(EnrolledClients.ISSUER),
                 now.minus(CLOCK_SKEW),
                 now.plus(lifetime()));
-        KeyPair keys = CertificateWriter.newKeyPair();
+
         byte[] certificate =
                 writer.sign(subject(name), keys.getPublic(), CertificateWriter.SIGNS_DATA + CLIENT, keys.getPrivate());
         if (pkcs12) {
