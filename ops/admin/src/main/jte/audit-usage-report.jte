@@ -16,7 +16,7 @@
     @template.ui.empty(title = "Reading the audit logs: " + report.path("percent").asInt() + "%", text = "Large logs can take minutes. The result appears here.")
   </div>
 @else
-  <div>
+  <section>
     <h2>From @template.ui.time(frame = frame, at = report.path("since").asText()) to @template.ui.time(frame = frame, at = report.path("until").asText())</h2>
     @template.audit-gaps(gaps = FoundRecords.gaps(report))
     @if(report.path("truncated").asBoolean())
@@ -43,6 +43,8 @@
       </table>
       @template.ui.pager(list = uses)
     @endif
+  </section>
+  <section>
     @if(!report.path("keys").isEmpty())
       <h2>Keys in this report</h2>
       <table class="stack">
@@ -63,16 +65,12 @@
       @endif
     @endif
     <p class="muted">
-      Logs:
       @for(JsonNode node : report.path("nodes"))
-        ${node.path("node").asText()}
         @if(node.has("begins"))
-          begins @template.ui.time(frame = frame, at = node.path("begins").asText()).
-        @else
-          was not read.
+          The log of ${node.path("node").asText()} begins on ${frame.times().date(node.path("begins").asText())}.
         @endif
       @endfor
-      To check this report against the signed audit tree, add <code>--verify</code> to the command.
+      To check this report against the signed audit tree, an auditor adds <code>--verify</code> to the command.
     </p>
-  </div>
+  </section>
 @endif

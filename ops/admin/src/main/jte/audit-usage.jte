@@ -24,7 +24,7 @@
   <div class="row">
     <button type="submit">Show users</button>
     <button type="button" class="quiet unfold" data-unfold aria-expanded="false">Period and token</button>
-    @if(!report.isMissingNode())
+    @if(query.containsKey("slot"))
       <a class="button quiet" href="/audit/usage">Another key</a>
     @endif
   </div>

@@ -49,7 +49,7 @@
     @template.ui.field(label = "Object handle", name = "object", type = "search", value = query.get("object"))
   @endif
 `)
-<div hx-get="${follows ? Query.with("/audit", query, "follow", "yes") : null}" hx-trigger="${follows ? "every 5s" : null}">
+<section hx-get="${follows ? Query.with("/audit", query, "follow", "yes") : null}" hx-trigger="${follows ? "every 5s" : null}">
   @template.audit-records(frame = frame, found = found, query = query, paged = paged)
-</div>
+</section>
 `)

@@ -27,10 +27,10 @@ public final class QuestionActor implements NodeQuestions {
     private static final int MAX_ANSWER_BYTES = WireLimits.MAX_MESSAGE_BYTES - 1024;
 
     /** An answer may take long. A probe, which needs no work, shows earlier that a node is down. */
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
 
     /** The same for a node that did not answer the latest request for its status. */
-    private static final Duration SILENT_PROBE_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration SILENT_PROBE_TIMEOUT = Duration.ofMillis(1_500);
 
     /** @param content empty for a probe */
     public record Question(Octets content, ActorRef<Answer> replyTo) implements ClusterMessage {}

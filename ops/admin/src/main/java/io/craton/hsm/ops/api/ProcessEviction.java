@@ -24,11 +24,10 @@ final class ProcessEviction {
     /**
      * The processes that a request concerns.
      *
-     * @param token the label of the token
      * @param name their application or operator; empty if no answering node knows it
      * @param from their addresses or local users
      */
-    record Evicted(String token, String name, String from, int processes) implements Route.ResultOnRecord {}
+    record Evicted(String name, String from, int processes) implements Route.ResultOnRecord {}
 
     private final NodeAccess access;
     private final AdminService admin;
@@ -139,12 +138,7 @@ final class ProcessEviction {
     /** Call before the change, after which the nodes may forget the processes. */
     private Evicted describe(List<ApplicationId> processes) {
         Map<ApplicationId, Caller> names = ApplicationResource.names(access, processes);
-        String token =
-                admin.token(slot, call.deadlineNanos()).map(it -> it.view().label())
-                                instanceof Outcome.Done<String>(String label)
-                        ? label
-                        : "";
-        return new Evicted(token, joined(names, Caller::name), joined(names, Caller::source), processes.size());
+        return new Evicted(joined(names, Caller::name), joined(names, Caller::source), processes.size());
     }
 
     private static String joined(Map<ApplicationId, Caller> names, Function<Caller, String> part) {

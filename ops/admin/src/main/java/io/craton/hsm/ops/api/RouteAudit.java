@@ -35,17 +35,18 @@ public final class RouteAudit {
             return RouteResult.refused(
                     ProblemKind.UNAVAILABLE, "This node cannot write its audit log. Use another node.");
         }
+        Act act = withToken(act(route, call), call);
         RouteResult<R> answer;
         try {
             answer = OperatorTrail.as(person, () -> route.handler().handle(call));
         } catch (RuntimeException e) {
             // The change may have been made despite the exception.
-            trail.refused(person, act(route, call), ProblemKind.DEFECT.name(), call.requestId());
+            trail.refused(person, act, ProblemKind.DEFECT.name(), call.requestId());
             throw e;
         }
         return trail.write(
                         person,
-                        withNew(act(route, call), outcome(answer)).with(approval(answer)),
+                        withNew(act, outcome(answer)).with(approval(answer)),
                         result(answer),
                         call.requestId())
                 ? answer
@@ -61,6 +62,13 @@ public final class RouteAudit {
                 Act.of(route.operation().id()).with(details(details)),
                 ProblemKind.NOT_ALLOWED.name(),
                 id);
+    }
+
+    /** Call before the change, which may rename or delete the token. */
+    private Act withToken(Act act, ApiCall<?> call) {
+        return Parameters.slot(call.parameters().getOrDefault("slot", ""))
+                .map(slot -> trail.onToken(act, slot))
+                .orElse(act);
     }
 
     private static Actor.Person person(Operator operator, String source) {

@@ -26,7 +26,7 @@ final class AuditPages implements Area {
     static final String FOLLOW = "follow";
 
     /** Rows have several lines on a phone. */
-    static final int ROWS = 15;
+    static final int ROWS = 12;
 
     /** An export is built in memory. The command line has no limit. */
     static final int MAX_EXPORTED = 10_000;

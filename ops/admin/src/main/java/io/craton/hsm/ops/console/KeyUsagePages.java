@@ -19,7 +19,7 @@ import java.util.Map;
 final class KeyUsagePages implements Area {
     private static final String PATH = "/audit/usage";
     private static final String CURSOR = "cursor";
-    private static final int ROWS = 12;
+    private static final int ROWS = 10;
 
     private final RouteCaller api;
     private final PageWriter writer;

@@ -98,13 +98,13 @@ class AuditPagesTest {
                 .contains(
                         "2026-12-18 12:01:00",
                         "Act60",
-                        "Act46<",
+                        "Act49<",
                         "local:&lt;olga&gt;",
                         "&lt;b&gt;\\u202e",
                         "Older",
                         "integrity unknown",
                         "Node n2 did not answer")
-                .doesNotContain("Act45<", "<olga>", "<b>", "\u202e");
+                .doesNotContain("Act48<", "<olga>", "<b>", "\u202e");
         assertThat(page.indexOf("Act60")).isLessThan(page.indexOf("Act59"));
     }
 

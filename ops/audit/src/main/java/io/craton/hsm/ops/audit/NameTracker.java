@@ -74,6 +74,13 @@ public final class NameTracker extends ForwardingHsm {
         return known.text();
     }
 
+    /** The same, but reads the label first. Blocks briefly. */
+    public String currentToken(SlotId slot) {
+        read(slot);
+        Label known = labels.get(slot.value());
+        return known == null ? "" : known.text();
+    }
+
     private void read(SlotId slot) {
         Call call = new Call(NO_APPLICATION, 1, 0, System.nanoTime() + READ_TIMEOUT.toNanos(), 0);
         var _ = ask(call, new HsmRequest.GetToken(slot));

@@ -3,8 +3,11 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.id.SlotId;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Records operator actions from the API, the console and JMX in the audit log. Thread-safe. */
@@ -13,8 +16,16 @@ public final class OperatorTrail {
 
     private final AuditTrail trail;
     private final Clock clock;
+    private final Function<SlotId, String> tokens;
 
+    /** A trail that knows no tokens. */
     public OperatorTrail(AuditTrail trail, Clock clock) {
+        this(trail, clock, _ -> "");
+    }
+
+    /** @param tokens returns the label of a token; empty if it is not known */
+    public OperatorTrail(AuditTrail trail, Clock clock, Function<SlotId, String> tokens) {
+        this.tokens = tokens;
         this.trail = trail;
         this.clock = clock;
     }
@@ -27,6 +38,12 @@ public final class OperatorTrail {
     /** The operator on whose behalf this thread is running. */
     static Optional<Actor> present() {
         return PERSON.isBound() ? Optional.of(PERSON.get()) : Optional.empty();
+    }
+
+    /** Adds the label that the token has now, unless {@code act} names a token already. Blocks briefly. */
+    public Act onToken(Act act, SlotId slot) {
+        String label = act.details().stream().anyMatch(it -> it.name().equals("token")) ? "" : tokens.apply(slot);
+        return label.isEmpty() ? act : act.with(List.of(Act.detail("token", label)));
     }
 
     /** False while records cannot be written; audited operations must not start then. */

@@ -35,6 +35,8 @@ public record Search(
             AdminOperation.AUDIT_SEARCH.id(),
             AdminOperation.AUDIT_SEARCH_CLUSTER.id(),
             AdminOperation.AUDIT_KEY_USAGE.id(),
+            AdminOperation.AUDIT_LIST_FILES.id(),
+            AdminOperation.AUDIT_READ_FILE.id(),
             AdminOperation.AUDIT_FOLLOW.id());
 
     /**
@@ -112,9 +114,11 @@ public record Search(
                 && names.match(record);
     }
 
-    /** Searches of a live log hide reads of the log, unless the filter asks for that operation. */
+    /** Searches of a live log hide permitted reads of the log, unless the filter asks for that operation. */
     boolean hides(AuditRecord record) {
-        return operation == null && LOG_READS.contains(AdminOperation.currentId(record.operation()));
+        return operation == null
+                && !record.result().equals("NOT_ALLOWED")
+                && LOG_READS.contains(AdminOperation.currentId(record.operation()));
     }
 
     private static boolean isByApplication(AuditRecord record, String application) {

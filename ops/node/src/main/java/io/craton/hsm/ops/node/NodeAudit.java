@@ -7,6 +7,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.selftest.BackendStatus;
@@ -41,6 +42,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +73,9 @@ final class NodeAudit implements AutoCloseable {
     private final ScheduledExecutorService retentionExecutor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-audit-keeping").factory());
 
+    /** Null until the node serves. */
+    private volatile @Nullable NameTracker latestTracker;
+
     /** The error message of the last step; empty if it succeeded. */
     private String failure = "";
 
@@ -90,7 +95,7 @@ final class NodeAudit implements AutoCloseable {
         this.retention = retention;
         this.receivers = receivers;
         this.clock = clock;
-        this.operators = new OperatorTrail(log, clock);
+        this.operators = new OperatorTrail(log, clock, this::currentToken);
         this.settings = configuration;
         this.cluster = new ClusterLogs(
                 log.head().node(),
@@ -245,8 +250,14 @@ final class NodeAudit implements AutoCloseable {
     /** Wraps {@code service} so that application requests are audited. */
     HsmService of(HsmService service) {
         NameTracker tracker = new NameTracker(service, processes);
+        latestTracker = tracker;
         RecordNames names = new RecordNames(tracker::token, settings.keyLabels());
         return new AuditedHsm(tracker, new Recorder(log, clock, settings.keyUses(), names));
+    }
+
+    private String currentToken(SlotId slot) {
+        NameTracker tracker = latestTracker;
+        return tracker == null ? "" : tracker.currentToken(slot);
     }
 
     /** The logs of all nodes. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.StreamSupport;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -203,14 +204,19 @@ class AdminApiIT {
                 .hasSize(1);
 
         try (ApiClient elsewhere = ApiClient.demo(cluster.home(), "n3")) {
-            JsonNode named = elsewhere.get(slot + "/sessions").at("/sessions/0");
-            assertThat(named.path("name").asText()).isEqualTo("certificate:demo");
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(elsewhere
+                                    .get(slot + "/sessions")
+                                    .at("/sessions/0/name")
+                                    .asText())
+                            .isEqualTo("certificate:demo"));
             assertDone(elsewhere.delete(slot + "/applications/certificate:demo"));
             assertThat(elsewhere
                             .get("/api/v1/audit/records?operation=application.evict")
                             .at("/records/0/line")
                             .asText())
-                    .contains("\"name\":\"certificate:demo\"", "\"processes\":1");
+                    .contains("\"name\":\"certificate:demo\"", "\"processes\":1", "\"token\":\"");
         }
 
         assertThat(api.get(slot + "/applications").at("/applications")).isEmpty();

@@ -7,7 +7,6 @@ import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,19 +45,11 @@ class AuditIT {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
             JsonNode report = admin.json("key usage who-used-it --since 1h");
             assertThat(signatures(report)).isEqualTo(atN2 + atN3);
+            assertThat(report.at("/uses/0/name").asText()).isEqualTo("user " + System.getProperty("user.name"));
             assertThat(report.at("/keys/0/token").asText()).isEqualTo(cluster.token());
+            JsonNode newest = admin.json("audit search --key who-used-it --operation Sign --limit 1");
+            assertThat(newest.at("/0/node").asText()).isEqualTo("n3");
         });
-        JsonNode newest = Awaitility.await()
-                .atMost(PATIENCE)
-                .ignoreExceptions()
-                .until(
-                        () -> admin.json("audit search --key who-used-it --operation Sign --limit 1")
-                                .get(0),
-                        Objects::nonNull);
-        assertThat(newest.path("node").asText()).isEqualTo("n3");
-        assertThat(newest.at("/actor/name").asText()).isNotEmpty();
-        assertThat(admin.done("key usage who-used-it"))
-                .contains(newest.at("/actor/name").asText(), "Log of n3: read");
     }
 
     private int signAt(String node) {

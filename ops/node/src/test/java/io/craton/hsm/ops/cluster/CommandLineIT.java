@@ -100,6 +100,8 @@ class CommandLineIT {
                 signingIn.doneWhenAvailable(filled(command));
             } else if (command.equals("status") || command.equals("alerts")) {
                 awaitQuorum(command);
+            } else if (command.matches("(audit search|key usage) .*")) {
+                admin.doneWhenAvailable(filled(command));
             } else {
                 admin.done(filled(command));
             }
