@@ -314,7 +314,7 @@ public final class FakeCluster implements AutoCloseable {
         consensus.heal(node);
     }
 
-    private NodeSystem system(String node) {
+    NodeSystem system(String node) {
         return Objects.requireNonNull(systems.get(node));
     }
 

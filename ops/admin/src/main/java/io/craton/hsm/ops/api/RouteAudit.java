@@ -45,10 +45,7 @@ public final class RouteAudit {
             throw e;
         }
         return trail.write(
-                        person,
-                        withNew(act, outcome(answer)).with(approval(answer)),
-                        result(answer),
-                        call.requestId())
+                        person, withNew(act, outcome(answer)).with(approval(answer)), result(answer), call.requestId())
                 ? answer
                 : RouteResult.refused(
                         ProblemKind.UNAVAILABLE,

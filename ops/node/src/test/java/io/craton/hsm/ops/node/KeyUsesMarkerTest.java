@@ -1,0 +1,26 @@
+package io.craton.hsm.ops.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.ops.audit.KeyUses;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KeyUsesMarkerTest {
+    private static List<Act.Detail> start(Path data, KeyUses keyUses) throws IOException {
+        KeyUsesMarker marker = new KeyUsesMarker(data);
+        marker.update(keyUses);
+        return marker.details();
+    }
+
+    @Test
+    void aStartSaysIfThePreviousRunLeftOutKeyUses(@TempDir Path data) throws IOException {
+        assertThat(start(data, KeyUses.LEFT_OUT)).isEmpty();
+        assertThat(start(data, KeyUses.BATCHED)).containsExactly(Act.detail("key_uses_before", KeyUses.LEFT_OUT));
+        assertThat(start(data, KeyUses.BATCHED)).isEmpty();
+    }
+}
