@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -49,7 +50,11 @@ public final class RevisionActor {
                     timeout,
                     system.system().scheduler());
             confirmations.put(
-                    node, reply.handle((_, failure) -> failure == null).toCompletableFuture());
+                    node,
+                    reply.handle((_, failure) -> failure == null)
+                            .toCompletableFuture()
+                            // The timeout of the ask does not fire if the actor system ends.
+                            .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS));
         }
         return confirmations.entrySet().stream()
                 .filter(entry -> !entry.getValue().join())
