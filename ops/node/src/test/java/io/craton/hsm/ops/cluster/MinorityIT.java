@@ -123,7 +123,7 @@ class MinorityIT {
 
         assertThat(bundle.manifest().at("/membersNotReached")).hasToString("[\"n1\",\"n2\"]");
         assertThat(bundle.file(0, "connection.txt")).contains("TCP connection failed");
-        assertThat(bundle.file(2, "status.txt")).contains("NO QUORUM", "Not responding");
+        assertThat(bundle.file(2, "status.txt")).contains("NO QUORUM", "No response from n1, n2");
         assertThat(bundle.file(2, "log.txt")).contains("io.craton.hsm");
         assertThat(bundle.file(2, "threads.txt")).contains("Deadlocked: none");
     }
