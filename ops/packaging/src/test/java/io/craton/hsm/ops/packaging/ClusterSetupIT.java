@@ -129,7 +129,6 @@ class ClusterSetupIT {
     }
 
     private static void joinWithApproval(RootFileSystem first, RootFileSystem third, String token) {
-        // The first node has just been restarted, and may have no leader yet.
         String waiting = await().atMost(Result.DEADLINE)
                 .until(
                         () -> join(third, token, "--timeout", "5").fails(1).err(),
