@@ -1,4 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.Permission
 @import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
 @import io.craton.hsm.ops.console.Listing
@@ -8,7 +9,9 @@
 @param Listing<JsonNode> list
 @param Boolean revoked
 !{String path = "/operators/certificates";}
+!{boolean may = frame.may(Permission.MANAGE_OPERATORS);}
 @template.layout(frame = frame, actions = @`
+@if(may)
   @template.ui.dialog(frame = frame, label = "Enrol certificate", submit = "Enrol", action = path + "/enrol", style = "primary", cli = "craton-admin operator certificate create NAME --from NAME.pem", content = @`
     <p>The operator generates the key on their own machine with <code>craton-admin operator certificate request NAME --group GROUP --pkcs12</code>, and sends you only <code>NAME.pem</code>.</p>
     @template.ui.field(label = "Name", name = "name", required = true, hint = "As in the certificate.")
@@ -19,9 +22,10 @@
     @template.ui.field(label = "Name", name = "name", required = true)
     @template.ui.field(label = "Serial number", name = "serial", hint = "Optional, to revoke only one certificate.")
   `)
+@endif
 `, content = @`
 @template.operator-tabs(current = path)
-@template.ui.tabs(label = "Certificates", style = "segments", tabs = List.of(path, "Enrolled", path + "?show=revoked", "Revoked"), current = revoked ? path + "?show=revoked" : path)
+<div class="row">@template.ui.tabs(label = "Certificates", style = "segments", tabs = List.of(path, "Enrolled", path + "?show=revoked", "Revoked"), current = revoked ? path + "?show=revoked" : path)</div>
 @if(list.rows().isEmpty())
   @template.ui.empty(title = revoked ? "No revocations" : "No enrolled certificates", text = "Certificates of the configured CAs work without being listed here. You can revoke them by name.")
 @elseif(revoked)
@@ -52,7 +56,9 @@
           <td data-label="Enrolled by">${row.path("createdBy").asText()}</td>
           <td class="wide-only">@template.ui.code(value = serial, what = "serial number", shown = Format.shortened(serial))</td>
           <td class="do">@template.ui.menu(about = "the certificate of " + name, content = @`
-            @template.ui.confirm(frame = frame, label = "Revoke", about = "this certificate of " + name, action = path + "/revoke", loss = "It stops working on all nodes, and the sign-ins of " + name + " end. This cannot be undone.", cli = "craton-admin operator certificate revoke NAME --serial " + serial, fields = Map.of("name", name, "serial", serial))
+            @if(may)
+              @template.ui.confirm(frame = frame, label = "Revoke", about = "this certificate of " + name, action = path + "/revoke", loss = "It stops working on all nodes, and the sign-ins of " + name + " end. This cannot be undone.", cli = "craton-admin operator certificate revoke NAME --serial " + serial, fields = Map.of("name", name, "serial", serial))
+            @endif
           `)</td>
         </tr>
       @endfor

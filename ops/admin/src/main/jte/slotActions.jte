@@ -11,7 +11,7 @@
 !{Map<String, String> serial = Map.of("serial", row.token().path("serial").asText());}
 @if(frame.may(Permission.MANAGE_TOKENS))
   @if(row.hasFailures("userPin"))
-    @template.ui.action(frame = frame, label = "Unlock user PIN", action = path + "/unlock", style = "primary", fields = Map.of("pin", "user"))
+    @template.ui.action(frame = frame, label = "Unlock user PIN", action = path + "/unlock", style = row.state().text().contains("locked") ? "primary" : "quiet", fields = Map.of("pin", "user"))
   @endif
   @if(row.hasFailures("soPin"))
     @template.ui.action(frame = frame, label = "Unlock SO PIN", action = path + "/unlock", fields = Map.of("pin", "security-officer"))

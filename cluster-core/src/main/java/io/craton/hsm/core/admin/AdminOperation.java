@@ -555,7 +555,7 @@ public enum AdminOperation {
             "operator-certificate.list",
             GET,
             "/api/v1/operators/certificates",
-            MANAGE_OPERATORS,
+            VIEW_STATUS,
             "List the enrolled and revoked certificates of operators"),
     OPERATOR_CERTIFICATE_CREATE(
             "operator-certificate.create",

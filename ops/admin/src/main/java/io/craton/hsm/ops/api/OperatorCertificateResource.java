@@ -19,6 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -208,7 +211,7 @@ final class OperatorCertificateResource {
     private static String terms(CertificateDuties duties, EnrolledCertificate certificate) {
         return "operator " + quote(certificate.name()) + " as "
                 + String.join(", ", SettingsRoutes.labels(duties.rolesOf(certificate))) + " until "
-                + OperatorEntry.time(certificate.notAfterMillis());
+                + LocalDate.ofInstant(Instant.ofEpochMilli(certificate.notAfterMillis()), ZoneOffset.UTC);
     }
 
     private static RouteResult<ChangeSummary> describeEnrolment(
