@@ -9,7 +9,7 @@ import java.util.Arrays;
 /**
  * An admitted peer and what it may do.
  *
- * @param issued the slots to which its certificate restricts it
+ * @param issued the slots to which its certificate restricts it; they stay the same while it is the same peer
  */
 record Admission(Peer peer, AccessPolicy policy, SlotSet issued, ResourceLimits limits) implements AllowList.Verdict {
     /** Whether the sessions and tickets of {@code owner} belong to this peer. */

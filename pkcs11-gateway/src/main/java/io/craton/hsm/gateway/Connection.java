@@ -166,7 +166,7 @@ final class Connection implements Runnable {
 
     private HandshakeHandler.Result handshake(Request.Handshake handshake, FrameReader frames) throws IOException {
         ClientIdentity identity = client.identity();
-        if (!isListUsable()) {
+        if (!service.isListUsable(client)) {
             return new HandshakeHandler.Result.Refusal(Ckr.DEVICE_ERROR, ReplyHeader.RETRY);
         }
         AllowList list = service.settings().admission().list();
@@ -188,27 +188,6 @@ final class Connection implements Runnable {
                 yield service.handshake(handshake, admission);
             }
         };
-    }
-
-    private boolean isListUsable() throws IOException {
-        boolean isUsable = service.settings().admission().awaitUsable();
-        if (!isUsable) {
-            service.refusals().log(client.description(), "this node cannot confirm its list of applications");
-        }
-        return isUsable;
-    }
-
-    /** Applies changes of the list. Ends the process if it is no longer admitted. */
-    private boolean isStillAdmitted() {
-        Admission before = admitted().admission();
-        if (!admitted().isStillAdmitted(service.settings().admission().list())) {
-            service.end(Objects.requireNonNull(application));
-            return false;
-        }
-        if (admitted().admission() != before) {
-            dispatcher = service.dispatcher(admitted().admission().issued());
-        }
-        return true;
     }
 
     private boolean finishHandshake(
@@ -259,8 +238,9 @@ final class Connection implements Runnable {
                 send(header, GatewayService.RETRY, sender);
                 return false;
             }
-            boolean isUsable = request instanceof Request.Goodbye || isListUsable();
-            if (!isStillAdmitted()) {
+            boolean isUsable = request instanceof Request.Goodbye || service.isListUsable(client);
+            if (!admitted().isStillAdmitted(service.settings().admission().list())) {
+                service.end(Objects.requireNonNull(application));
                 return false;
             }
             WireResult answer = isUsable ? service.forClient(answer(header, request)) : GatewayService.RETRY;

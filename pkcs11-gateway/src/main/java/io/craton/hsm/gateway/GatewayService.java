@@ -12,6 +12,7 @@ import io.craton.hsm.gateway.wire.MalformedFrameException;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -137,6 +138,15 @@ final class GatewayService {
     /** A dispatcher for an application that sees these slots. */
     RequestDispatcher dispatcher(SlotSet slots) {
         return dispatcher.within(slots);
+    }
+
+    /** Whether the list of applications is recent enough to serve a client. Waits briefly if it is not. */
+    boolean isListUsable(ClientConnection client) throws IOException {
+        boolean isUsable = settings.admission().awaitUsable();
+        if (!isUsable) {
+            refusals.log(client.description(), "this node cannot confirm its list of applications");
+        }
+        return isUsable;
     }
 
     /** Opens a session unless the application has reached its session limit. */
