@@ -105,6 +105,14 @@ public final class AccessPolicy {
         return false;
     }
 
+    /** Whether a change makes a token object meet a further condition of a grant that permits the operation. */
+    public boolean bringsCloserTo(Right right, SlotId slot, Attributes before, Attributes after) {
+        return grants.stream()
+                .filter(grant -> grant.rights().contains(right) && grant.covers(slot))
+                .flatMap(grant -> grant.keys().stream())
+                .anyMatch(condition -> condition.matches(after) && !condition.matches(before));
+    }
+
     /** Whether a grant applies to a token object, whatever its operations. */
     public boolean selects(SlotId slot, Attributes object) {
         for (int i = 0; i < grants.size(); i++) {

@@ -157,7 +157,7 @@ final class GrantChecks {
 
     /**
      * A change can take a key from its users like a destruction, and give it to others like a creation. It must not
-     * make a key usable that the application could not use before.
+     * make a key usable that the application could not use before, not even together with a concurrent change.
      */
     Outcome<Unit> checkChange(Call call, EdgeSession session, Attributes before, Attributes after) {
         AccessPolicy policy = call.access().policy();
@@ -165,7 +165,7 @@ final class GrantChecks {
         boolean isGranted = policy.permits(Right.DESTROY, slot, before)
                 && policy.permits(Right.CREATE, slot, before)
                 && policy.permits(Right.CREATE, slot, after)
-                && (policy.permits(Right.USE, slot, before) || !policy.permits(Right.USE, slot, after));
+                && (policy.permits(Right.USE, slot, before) || !policy.bringsCloserTo(Right.USE, slot, before, after));
         return isGranted
                 ? checkNames(call, session, before, after)
                 : call.access().deny(Denial.CHANGE_NOT_GRANTED, Fault.ACTION_PROHIBITED);

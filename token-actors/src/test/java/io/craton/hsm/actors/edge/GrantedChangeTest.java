@@ -138,6 +138,19 @@ class GrantedChangeTest {
                 Denial.USE_NOT_GRANTED);
     }
 
+    /** Two such changes at the same time would both be checked against the old attributes. */
+    @Test
+    void cannotMeetTheConditionsForUseOneByOne() {
+        ObjectHandle key = app.key("@foreign");
+        app.grant("keys=all allow=create,destroy", "label=@own id=0a0b allow=use");
+        Attributes id =
+                Attributes.builder().put(AttributeType.ID, Octets.ofHex("0a0b")).build();
+
+        prohibited(rename(key, "@own"), Denial.CHANGE_NOT_GRANTED);
+        prohibited(new HsmRequest.SetAttributes(session, key, Template.of(id)), Denial.CHANGE_NOT_GRANTED);
+        done(app.ask(rename(key, "@other")));
+    }
+
     @Test
     void cannotTakeTheLabelOrIdOfAForeignObject() {
         app.pair("@foreign", "@foreign", "@foreign-id");
