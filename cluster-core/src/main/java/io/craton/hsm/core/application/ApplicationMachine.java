@@ -30,6 +30,9 @@ public final class ApplicationMachine {
     /** Leaves room below the size limit of an agreed state, because a revocation is never refused. */
     public static final int MAX_REGISTRY_BYTES = 600 * 1024;
 
+    /** Removing access is never refused, and can rename the author of every entry. These names must fit in that room. */
+    private static final int MAX_AUTHOR_BYTES = 128;
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     public sealed interface Decision {
@@ -52,7 +55,20 @@ public final class ApplicationMachine {
 
     private ApplicationMachine(ApplicationRegistry registry, Author author) {
         this.registry = registry;
-        this.author = author;
+        this.author = new Author(shortened(author.name()), author.atMillis());
+    }
+
+    /** In the persisted form, a character that is not ASCII takes up to three bytes. */
+    private static String shortened(String name) {
+        int bytes = 0;
+        for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
+            int character = name.codePointAt(i);
+            bytes += character > 0 && character < 0x80 ? 1 : 3 * Character.charCount(character);
+            if (bytes > MAX_AUTHOR_BYTES) {
+                return name.substring(0, i);
+            }
+        }
+        return name;
     }
 
     public static Decision decide(ApplicationRegistry registry, ApplicationCommand command, Author author) {

@@ -181,6 +181,34 @@ class ApplicationMachineTest {
         accept(new Revoke("web"));
     }
 
+    /** No node could read a state of more than 900 KiB, so every application would be refused for good. */
+    @Test
+    void aLongOperatorNameCannotMakeAFullRegistryUnreadable() {
+        accept(create("web", "cn:web"));
+        accept(grant("web", "slot=0,1 keys=all allow=use"));
+        Author nobody = new Author("", 0);
+        List<RegisteredApplication> all = IntStream.range(0, ApplicationMachine.MAX_APPLICATIONS)
+                .mapToObj(i -> new RegisteredApplication(
+                        "a" + i,
+                        0,
+                        "x".repeat(200),
+                        List.of(),
+                        List.of(),
+                        web().policy(),
+                        web().limits(),
+                        false,
+                        nobody))
+                .toList();
+        registry = new ApplicationRegistry(1, all, registry.fileDigest());
+        assertThat(ApplicationMachine.fits(registry)).isTrue();
+
+        var accepted = (Decision.Accepted) ApplicationMachine.decide(
+                registry, new ApplicationCommand.WithdrawSlot(new SlotId(1)), new Author("\u5c71".repeat(128), 0));
+
+        assertThat(ApplicationCodec.encode(registry.afterAll(accepted.events())).length)
+                .isLessThan(900 * 1024);
+    }
+
     @Test
     void theRegistryCannotOutgrowAMessage() {
         Decision last = new Decision.Accepted(List.of());

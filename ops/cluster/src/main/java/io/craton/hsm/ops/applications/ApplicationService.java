@@ -58,8 +58,6 @@ public final class ApplicationService implements AutoCloseable {
     /** How long a change waits for a node to confirm it. A healthy node needs milliseconds. */
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final int MAX_AUTHOR_CHARS = 128;
-
     /** The result of {@link #change}. */
     public sealed interface Result {
         /**
@@ -149,8 +147,7 @@ public final class ApplicationService implements AutoCloseable {
 
     /** Commits a change, and waits until every node has put it into effect or has had the time to. */
     public Result change(ApplicationCommand command, String operator) throws UnavailableException {
-        Author author =
-                new Author(operator.substring(0, Math.min(operator.length(), MAX_AUTHOR_CHARS)), clock.millis());
+        Author author = new Author(operator, clock.millis());
         ApplicationRegistry known = read();
         Result result = known.isImported()
                 ? state.change(TIMEOUT, registry -> decided(registry, command, author))
