@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Decides which application a client belongs to. A subject counts before a common name, and a user before a group, except
  * that imported applications keep the order of their file. A wildcard counts last, and never admits a blocked credential
- * or a certificate with the name of an application. Immutable.
+ * or a certificate with the name of an application or of its subject. Immutable.
  */
 public final class AllowList {
     /** An {@link Admission} or a {@link Rejection}. */
@@ -42,6 +42,7 @@ public final class AllowList {
     /** The entries of Unix users and groups, in the order in which they are tried. */
     private final List<Entry> local = new ArrayList<>();
 
+    /** The common names that the wildcard does not admit: those of applications and of their subjects. */
     private final Set<String> names = new HashSet<>();
 
     public AllowList(List<RegisteredApplication> applications) {
@@ -51,7 +52,12 @@ public final class AllowList {
             application.credentials().forEach(it -> all.add(new Entry(it, application, false)));
             application.blocked().forEach(it -> all.add(new Entry(it, application, true)));
         }
-        all.forEach(entry -> entries.put(entry.credential(), entry));
+        for (Entry entry : all) {
+            entries.put(entry.credential(), entry);
+            if (entry.credential() instanceof Credential.Subject(String subject)) {
+                CommonName.in(subject).ifPresent(names::add);
+            }
+        }
         all.stream().filter(AllowList::isTriedFirst).forEach(local::add);
         all.stream()
                 .filter(entry -> isLocal(entry.credential()) && !isTriedFirst(entry))

@@ -2,11 +2,11 @@ package io.craton.hsm.gateway;
 
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.jspecify.annotations.Nullable;
 
 /** Extracts the application name from a certificate: the single common name of its subject. */
 final class CommonName {
@@ -17,21 +17,24 @@ final class CommonName {
 
     /** @throws SSLPeerUnverifiedException if there is not exactly one common name, or it is not safe to log */
     static String of(X509Certificate certificate) throws SSLPeerUnverifiedException {
+        return in(certificate.getSubjectX500Principal().getName())
+                .orElseThrow(() -> new SSLPeerUnverifiedException(
+                        "the certificate subject must have exactly one valid common name"));
+    }
+
+    /** Empty if {@link #of} would refuse a certificate with this subject (RFC 2253). */
+    static Optional<String> in(String subject) {
         try {
-            List<String> names = new LdapName(
-                            certificate.getSubjectX500Principal().getName())
+            List<String> names = new LdapName(subject)
                     .getRdns().stream()
                             .filter(rdn -> rdn.size() == 1 && rdn.getType().equalsIgnoreCase("CN"))
                             .map(Rdn::getValue)
                             .map(String::valueOf)
                             .toList();
-            if (names.size() == 1 && isUsable(names.getFirst())) {
-                return names.getFirst();
-            }
-        } catch (InvalidNameException e) {
-            throw refusal(e);
+            return names.size() == 1 ? Optional.of(names.getFirst()).filter(CommonName::isUsable) : Optional.empty();
+        } catch (InvalidNameException | IllegalArgumentException e) {
+            return Optional.empty();
         }
-        throw refusal(null);
     }
 
     private static boolean isUsable(String name) {
@@ -39,14 +42,5 @@ final class CommonName {
                 && name.length() <= MAX_CHARACTERS
                 && !name.equals(Application.ANY)
                 && name.chars().noneMatch(Character::isISOControl);
-    }
-
-    private static SSLPeerUnverifiedException refusal(@Nullable Exception cause) {
-        SSLPeerUnverifiedException refusal =
-                new SSLPeerUnverifiedException("the certificate subject must have exactly one valid common name");
-        if (cause != null) {
-            refusal.initCause(cause);
-        }
-        return refusal;
     }
 }

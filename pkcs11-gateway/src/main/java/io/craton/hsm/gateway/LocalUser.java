@@ -46,7 +46,7 @@ record LocalUser(int uid, String name, String group) {
         return new LocalUser(uidOf(name), name, principal.group().getName());
     }
 
-    /** Whether the process runs with this group, or the system's database lists its user as a member. */
+    /** Whether the process runs with this group, or its user belongs to the group. */
     boolean isIn(String wanted) {
         return group.equals(wanted) || UserGroups.isMember(name, wanted);
     }

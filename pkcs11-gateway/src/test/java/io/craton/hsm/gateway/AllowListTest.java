@@ -91,6 +91,17 @@ class AllowListTest {
     }
 
     @Test
+    void theWildcardDoesNotAdmitTheCommonNameOfARegisteredSubject() {
+        ClientIdentity renewed = new ClientIdentity.Remote("CN=web,OU=slot-0,O=Shop", "web", FIRST, "192.0.2.1");
+        ClientIdentity other = new ClientIdentity.Remote("CN=mail,O=Shop", "mail", FIRST, "192.0.2.1");
+        Registered shop = Registered.imported(ANY).create("shop", "subject:CN=web,O=Shop", "subject:O=Shop");
+
+        assertThat(name(shop, renewed)).isEqualTo(REFUSED);
+        assertThat(name(shop.revoke("shop"), renewed)).isEqualTo(REFUSED);
+        assertThat(name(shop, other)).isEqualTo("mail");
+    }
+
+    @Test
     void theWildcardsCanBeRevokedAndComeBackAsOtherPeers() {
         Registered open = Registered.imported(ANY);
         Registered closed = open.revoke("any-certificate").revoke("any-local-user");

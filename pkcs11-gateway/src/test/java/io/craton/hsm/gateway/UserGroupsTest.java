@@ -16,6 +16,13 @@ class UserGroupsTest {
         assertThat(UserGroups.isMember("root", "no-group-of-this-name")).isFalse();
     }
 
+    /** With sg(1), a user can run a process under any of its other groups. */
+    @Test
+    void aProcessCannotLeaveThePrimaryGroupOfItsUser() {
+        assertThat(new LocalUser(0, "root", "another").isIn("root")).isTrue();
+        assertThat(new LocalUser(65534, "nobody", "another").isIn("root")).isFalse();
+    }
+
     @Test
     void admitsAUserBySupplementaryGroup() throws IOException {
         Optional<String[]> entry = Files.readAllLines(Path.of("/etc/group")).stream()
