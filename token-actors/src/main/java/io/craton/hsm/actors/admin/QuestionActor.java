@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -40,12 +41,15 @@ public final class QuestionActor implements NodeQuestions {
 
     private final NodeSystem system;
     private final Supplier<List<NodeAnswer>> lastKnown;
-    private final Supplier<ClusterLevel> level;
+    private final String name;
+    private final BooleanSupplier isEnabled;
 
-    private QuestionActor(NodeSystem system, Supplier<List<NodeAnswer>> lastKnown, Supplier<ClusterLevel> level) {
+    private QuestionActor(
+            NodeSystem system, String name, Supplier<List<NodeAnswer>> lastKnown, BooleanSupplier isEnabled) {
         this.system = system;
+        this.name = name;
         this.lastKnown = lastKnown;
-        this.level = level;
+        this.isEnabled = isEnabled;
     }
 
     /**
@@ -58,7 +62,21 @@ public final class QuestionActor implements NodeQuestions {
             Supplier<List<NodeAnswer>> lastKnown,
             Supplier<ClusterLevel> level,
             Function<Octets, CompletableFuture<Octets>> answers) {
-        var _ = system.spawn(ACTOR_NAME, Behaviors.receiveMessage((Question question) -> {
+        spawn(system, ACTOR_NAME, answers);
+        return new QuestionActor(system, ACTOR_NAME, lastKnown, () -> Feature.NODE_QUESTIONS.isIn(level.get()));
+    }
+
+    /**
+     * Starts a further actor, for the checks before the cluster level is raised. The caller may ask only nodes whose
+     * build is known to support {@code NODE_QUESTIONS}.
+     */
+    public static NodeQuestions startForUpgrade(NodeSystem system, String name, Octets answer) {
+        spawn(system, name, _ -> CompletableFuture.completedFuture(answer));
+        return new QuestionActor(system, name, List::of, () -> true);
+    }
+
+    private static void spawn(NodeSystem system, String name, Function<Octets, CompletableFuture<Octets>> answers) {
+        var _ = system.spawn(name, Behaviors.receiveMessage((Question question) -> {
             var _ = CompletableFuture.completedFuture(question.content())
                     .thenCompose(it -> it.isEmpty() ? CompletableFuture.completedFuture(it) : answers.apply(it))
                     .thenApply(QuestionActor::bounded)
@@ -66,7 +84,6 @@ public final class QuestionActor implements NodeQuestions {
                     .thenAccept(question.replyTo()::tell);
             return Behaviors.same();
         }));
-        return new QuestionActor(system, lastKnown, level);
     }
 
     private static Answer bounded(Octets content) {
@@ -91,7 +108,7 @@ public final class QuestionActor implements NodeQuestions {
 
     @Override
     public CompletableFuture<Octets> ask(String node, Octets question, Duration timeout) {
-        if (!Feature.NODE_QUESTIONS.isIn(level.get())) {
+        if (!isEnabled.getAsBoolean()) {
             return CompletableFuture.failedFuture(new IllegalStateException("run 'cluster upgrade' first"));
         }
         boolean isSilent =
@@ -104,8 +121,8 @@ public final class QuestionActor implements NodeQuestions {
     private CompletableFuture<Octets> send(String node, Octets content, Duration timeout) {
         ActorRef<Question> actor = system.settings()
                 .addressOf(node)
-                .map(address -> ActorRefResolver.get(system.system())
-                        .<Question>resolveActorRef(address + "/user/" + ACTOR_NAME))
+                .map(address ->
+                        ActorRefResolver.get(system.system()).<Question>resolveActorRef(address + "/user/" + name))
                 .orElseGet(() -> system.system().deadLetters());
         return AskPattern.<Question, Answer>ask(
                         actor,

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.Call;
@@ -30,6 +31,7 @@ import io.craton.hsm.ops.api.RegistryResource.NewApplication;
 import io.craton.hsm.ops.api.RegistryResource.RegisteredApplications;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.applications.ImportCheck;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -166,6 +168,27 @@ class RegistryResourceTest {
                 .stream()
                 .map(ApplicationEntry::name)
                 .toList();
+    }
+
+    @Test
+    void differentFilesPreventOnlyTheUpgradeThatWouldImportOne() {
+        List<Application> listed = List.of(new Application("web", Set.of("www"), Set.of(), SlotSet.ALL));
+        ImportCheck check = new ImportCheck(cluster.node("n1").system(), listed);
+        var _ = new ImportCheck(cluster.node("n2").system(), List.of());
+        int level = Feature.APPLICATION_REGISTRY.level();
+        List<String> nodes = List.of("n1", "n2");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(check.obstacle(new ClusterLevel(level - 1), new ClusterLevel(level), nodes))
+                                .get(STRING)
+                                .startsWith("gateway.applications on n2 differs from that on n1"));
+        assertThat(check.obstacle(new ClusterLevel(level - 1), new ClusterLevel(level), List.of("n1")))
+                .isEmpty();
+        assertThat(check.obstacle(new ClusterLevel(level - 2), new ClusterLevel(level - 1), nodes))
+                .isEmpty();
+        assertThat(check.obstacle(new ClusterLevel(level), new ClusterLevel(level + 1), nodes))
+                .isEmpty();
     }
 
     @Test

@@ -53,9 +53,14 @@ final class RegistrySource {
         this.configured = configured;
         this.node = node;
         this.clock = clock;
+        this.file = of(configured);
+    }
+
+    /** The entries of a file and their digest, with revision 0. */
+    static ApplicationRegistry of(List<Application> configured) {
         ApplicationRegistry entries = new ApplicationRegistry(
                 0, Application.imported(configured, new Author(AUTHOR, 0)), ApplicationRegistry.BLANK.fileDigest());
-        this.file = new ApplicationRegistry(
+        return new ApplicationRegistry(
                 0, entries.applications(), Octets.wrap(Sha256.newDigest().digest(ApplicationCodec.encode(entries))));
     }
 

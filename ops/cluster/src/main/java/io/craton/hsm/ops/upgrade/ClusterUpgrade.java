@@ -61,7 +61,18 @@ public final class ClusterUpgrade implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterUpgrade.class);
 
+    /** What must hold before an operator raises the level. */
+    public interface Precondition {
+        /**
+         * Why the level must not be raised, in sentences. May block for a few seconds.
+         *
+         * @param nodes all members; their builds support {@code to}
+         */
+        Optional<String> obstacle(ClusterLevel from, ClusterLevel to, List<String> nodes);
+    }
+
     private final AgreedState<ClusterLevel, ClusterLevel.Raised> state;
+    private final Precondition precondition;
     private final AdminService admin;
     private final KnownLevel known;
     private final ClusterKey clusterKey;
@@ -79,7 +90,9 @@ public final class ClusterUpgrade implements AutoCloseable {
             AdminService admin,
             KnownLevel known,
             ClusterKey clusterKey,
+            Precondition precondition,
             Consumer<String> onUnsupportedLevel) {
+        this.precondition = precondition;
         this.state = state;
         this.admin = admin;
         this.known = known;
@@ -146,7 +159,7 @@ public final class ClusterUpgrade implements AutoCloseable {
         /** The cluster is now at this level, or already was. */
         record Raised(int level) implements Outcome {}
 
-        /** @param reason one sentence that lists the nodes that do not support the level, with their own levels */
+        /** @param reason names the nodes that do not support the level, or the {@link Precondition} that is not met */
         record Refused(String reason) implements Outcome {}
 
         /** The level could not be read or changed. It may have been raised nevertheless. */
@@ -161,6 +174,10 @@ public final class ClusterUpgrade implements AutoCloseable {
             return new Outcome.Unavailable("a majority of nodes is not reachable");
         }
         try {
+            Optional<String> obstacle = obstacle(wanted, members.get());
+            if (obstacle.isPresent()) {
+                return new Outcome.Refused(obstacle.get());
+            }
             Raising raising = raise(wanted, members.get());
             learn(raising.now());
             return switch (raising.decision()) {
@@ -184,6 +201,16 @@ public final class ClusterUpgrade implements AutoCloseable {
         } catch (IOException e) {
             throw new IllegalStateException("the cluster level was raised, but this node cannot store it", e);
         }
+    }
+
+    private Optional<String> obstacle(int wanted, List<Member> members) throws AgreedState.UnavailableException {
+        ClusterLevel before = state.read(TIMEOUT);
+        return before.raiseTo(wanted, members) instanceof Decision.Raise(ClusterLevel.Raised event)
+                ? precondition.obstacle(
+                        before,
+                        before.after(event),
+                        members.stream().map(Member::name).toList())
+                : Optional.empty();
     }
 
     /** Waits until every node knows the level. Only then does a node refuse at once to restart with an older build. */

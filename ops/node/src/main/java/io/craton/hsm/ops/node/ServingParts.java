@@ -41,6 +41,7 @@ import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.applications.ImportCheck;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
@@ -205,8 +206,13 @@ final class ServingParts implements AutoCloseable {
                     operators,
                     clusterKey,
                     audit.operators()));
-            ClusterUpgrade upgrade = started.add(
-                    new ClusterUpgrade(agreed.state(ClusterUpgrade.KIND), admin, level, clusterKey, failed));
+            ClusterUpgrade upgrade = started.add(new ClusterUpgrade(
+                    agreed.state(ClusterUpgrade.KIND),
+                    admin,
+                    level,
+                    clusterKey,
+                    new ImportCheck(system, configuration.gateway().applications()),
+                    failed));
             KeyReplacement keys = started.add(new KeyReplacement(
                     agreed.state(KeyReplacement.KIND),
                     clusterKey,
