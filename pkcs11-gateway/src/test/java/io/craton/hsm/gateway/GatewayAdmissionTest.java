@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.gateway.GatewayClient.Identity;
 import io.craton.hsm.gateway.wire.Ckr;
@@ -59,6 +60,14 @@ class GatewayAdmissionTest {
     private int sessions(Identity identity) {
         return gateway.hsm.sessions(
                 Set.of(new ApplicationId(Octets.wrap(identity.application().copy()))), Set.of());
+    }
+
+    @Test
+    void countsRefusedClientsOfNoApplicationUnderOneName() throws IOException {
+        admission.replace(new Registered(ApplicationRegistry.BLANK).list());
+
+        assertThat(handshake(Identity.NONE)).isEqualTo(Ckr.ACTION_PROHIBITED);
+        assertThat(refused).containsExactly(AllowList.UNKNOWN_APPLICATION);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.ops.api.Access;
 import io.craton.hsm.ops.api.ApiCall;
 import io.craton.hsm.ops.api.PendingApproval;
@@ -83,10 +84,13 @@ final class Dispatcher {
                 : Problem.of(ProblemKind.NOT_SIGNED_IN, Refusal.MESSAGE);
     }
 
+    /** The ID is no secret. A node whose entropy source has failed must still show its status, alerts and metrics. */
     private String requestId() {
-        byte[] id = new byte[8];
-        random.nextBytes(id);
-        return HexFormat.of().formatHex(id);
+        try {
+            return HexFormat.of().toHexDigits(random.nextLong());
+        } catch (RandomFailureException e) {
+            return HexFormat.of().toHexDigits(System.nanoTime());
+        }
     }
 
     private <Q extends Record, R> ApiResponse admit(Route<Q, R> route, ApiRequest request, String id) {

@@ -11,6 +11,8 @@ final class AlertText {
 
     private static final String NONE = "No active alerts.\n";
 
+    private static final String PENDING = "No alert has started yet. One starts if the problem lasts.\n";
+
     private AlertText() {}
 
     /** One row for each alert, then each recommended action once. */
@@ -18,7 +20,7 @@ final class AlertText {
         JsonNode alerts = response.path("alerts");
         if (alerts.isEmpty()) {
             // A node of an older build does not report alerts.
-            return alerts.isMissingNode() ? "" : NONE;
+            return alerts.isMissingNode() ? "" : isDegraded(response) ? PENDING : NONE;
         }
         TextTable table = new TextTable("SEVERITY", "ALERT", "SUBJECT", "SINCE");
         alerts.forEach(alert ->
@@ -29,6 +31,14 @@ final class AlertText {
                 .distinct()
                 .forEach(text::append);
         return text + "Run 'craton-admin alerts' for details.\n";
+    }
+
+    /** The cluster status shows a problem at once, but its alert has a delay. */
+    private static boolean isDegraded(JsonNode cluster) {
+        return !cluster.at("/failureTolerance/quorum").asBoolean(true)
+                || cluster.path("nodes")
+                        .valueStream()
+                        .anyMatch(node -> !node.path("answers").asBoolean());
     }
 
     /** One paragraph for each alert. */

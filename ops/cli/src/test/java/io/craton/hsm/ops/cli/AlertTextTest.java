@@ -44,6 +44,13 @@ class AlertTextTest {
     }
 
     @Test
+    void doesNotReassureWhileAnAlertIsPending() {
+        JsonNode lost = JSON.valueToTree(Map.of("alerts", List.of(), "failureTolerance", Map.of("quorum", false)));
+
+        assertThat(AlertText.summary(lost)).startsWith("No alert has started yet.");
+    }
+
+    @Test
     void claimsNothingAboutANodeThatReportsNoAlerts() {
         assertThat(AlertText.summary(JSON.createObjectNode())).isEmpty();
         assertThat(AlertText.summary(response())).isEqualTo("No active alerts.\n");

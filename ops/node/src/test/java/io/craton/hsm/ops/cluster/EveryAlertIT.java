@@ -115,6 +115,11 @@ class EveryAlertIT {
         assertThat(status.exitCode())
                 .isIn(kind.severity() == AlertKind.Severity.CRITICAL ? Set.of(9, 4) : Set.of(8, 9, 4));
         assertAnnounced("started", kind);
+        if (kind == AlertKind.SELF_TEST_FAILED) {
+            // The failed node still accepts new connections and reports its own alert.
+            String atN2 = "alerts --endpoint " + ApiClient.url(cluster.home(), "n2");
+            eventually().untilAsserted(() -> assertThat(admin.run(atN2).out()).contains(kind.title()));
+        }
         if (kind != AlertKind.NO_QUORUM) {
             String subject = alert.path("subject").asText();
             eventually()
