@@ -243,6 +243,7 @@ class OperatorSettingsIT {
 
     @Test
     @Tag("long")
+    @Timeout(900)
     void settingsSurviveANewClusterKeyAChangedFileAndTheLossOfTheMajority() throws Exception {
         addDirectory();
         admin.done("operator grant auditor --name demo-reader");
