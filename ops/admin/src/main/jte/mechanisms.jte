@@ -17,7 +17,7 @@
 @template.ui.tabs(label = "Views", current = list.path(), tabs = List.of("/mechanisms", "In use (" + all.stream().filter(each -> !each.path("uses").isEmpty()).count() + ")", "/mechanisms/all", "All (" + all.size() + ")"))
 @if(!inUse)
   @template.ui.filters(action = list.path(), active = filtered, content = @`
-    @template.ui.field(label = "Name", name = "name", type = "search", value = list.value("name"), placeholder = "For example SHA256")
+    @template.ui.field(label = "Name", name = "name", type = "search", value = list.value("name"), placeholder = "SHA256")
     @template.ui.select(label = "Family", name = "family", options = options, value = list.value("family"))
   `)
 @endif

@@ -18,6 +18,7 @@
     <path class="grid" d="M0 0H${chart.width()}M0 ${Chart.HEIGHT / 2}H${chart.width()}M0 ${Chart.HEIGHT}H${chart.width()}"/>
     @for(int i = 0; i < chart.series().size(); i++)
       <path class="${chart.style() == Chart.Style.BARS ? "bars" : "curve"} series-${i}" d="${chart.path(chart.series().get(i))}"/>
+      @if(chart.style() == Chart.Style.LINES)<path class="dots series-${i}" d="${chart.dots(chart.series().get(i))}"/>@endif
     @endfor
     @for(int i = 0; i < chart.width(); i++)<rect x="${i}" width="1" height="${Chart.HEIGHT}"><title>${chart.describe(i, frame.times())}</title></rect>@endfor
   </svg>

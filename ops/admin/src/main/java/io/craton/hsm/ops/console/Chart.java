@@ -82,17 +82,25 @@ public record Chart(
                 path.append(
                         String.format(Locale.ROOT, "M%d.1 %dV%.1fh.8V%dz", i, HEIGHT, Math.min(y, HEIGHT - 1), HEIGHT));
             } else if (style == Style.LINES && !Double.isNaN(value)) {
-                // A line of length zero shows a single value as a dot.
-                path.append(String.format(Locale.ROOT, joined ? "L%d.5 %.1f" : "M%d.5 %.1fh0", i, y));
+                path.append(String.format(Locale.ROOT, joined ? "L%d.5 %.1f" : "M%d.5 %.1f", i, y));
             }
             joined = !Double.isNaN(value);
         }
         return path.toString();
     }
 
+/** The SVG path of a dot on the last value of a line, and on each value that no line reaches. */
+public String dots(Series one) {
+List<Double> values = one.values();
+int last = values.size() - 1;
+return IntStream.rangeClosed(0, last).filter(i -> !values.get(i).isNaN())
+.filter(i -> i == last || (values.get(i + 1).isNaN() && (i == 0 || values.get(i - 1).isNaN())))
+.mapToObj(i -> String.format(Locale.ROOT, "M%d.5 %.1fh0", i, HEIGHT - values.get(i) * HEIGHT / top())).collect(Collectors.joining());
+}
+
     /** The labels of the time axis: start, middle and end. */
     public List<String> ticks(Times times) {
-        int last = style == Style.BARS ? Math.max(0, width() - 1) : width();
+        int last = step.toDays() >= 1 ? Math.max(0, width() - 1) : width();
         return IntStream.of(0, last / 2, last).mapToObj(i -> when(i, times)).toList();
     }
 
