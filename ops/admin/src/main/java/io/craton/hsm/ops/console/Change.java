@@ -62,9 +62,11 @@ record Change(String path, AdminOperation operation, String next, String done, F
     /** Makes the request. The operator's open token session is available as a path parameter. */
     Reply ask(RouteCaller api, SignedInRequest request, Map<String, String> parameters) {
         Map<String, String> all = new HashMap<>(parameters);
-        all.putIfAbsent(
-                AdminOperation.TOKEN_SESSION,
-                request.session().token().map(OpenToken::tokenSession).orElse("none"));
+        if (operation.variables().contains(AdminOperation.TOKEN_SESSION)) {
+            all.putIfAbsent(
+                    AdminOperation.TOKEN_SESSION,
+                    request.session().token().map(OpenToken::tokenSession).orElse("none"));
+        }
         return api.ask(request.caller(), operation, all, Map.of(), body.apply(request.form()));
     }
 

@@ -89,14 +89,18 @@ public record Chart(
         return path.toString();
     }
 
-/** The SVG path of a dot on the last value of a line, and on each value that no line reaches. */
-public String dots(Series one) {
-List<Double> values = one.values();
-int last = values.size() - 1;
-return IntStream.rangeClosed(0, last).filter(i -> !values.get(i).isNaN())
-.filter(i -> i == last || (values.get(i + 1).isNaN() && (i == 0 || values.get(i - 1).isNaN())))
-.mapToObj(i -> String.format(Locale.ROOT, "M%d.5 %.1fh0", i, HEIGHT - values.get(i) * HEIGHT / top())).collect(Collectors.joining());
-}
+    /** The SVG path of a dot on the last value of a line, and on each value that no line reaches. */
+    public String dots(Series one) {
+        List<Double> values = one.values();
+        int last = values.size() - 1;
+        return IntStream.rangeClosed(0, last)
+                .filter(i -> !values.get(i).isNaN())
+                .filter(i -> i == last
+                        || (values.get(i + 1).isNaN()
+                                && (i == 0 || values.get(i - 1).isNaN())))
+                .mapToObj(i -> String.format(Locale.ROOT, "M%d.5 %.1fh0", i, HEIGHT - values.get(i) * HEIGHT / top()))
+                .collect(Collectors.joining());
+    }
 
     /** The labels of the time axis: start, middle and end. */
     public List<String> ticks(Times times) {

@@ -50,7 +50,7 @@ final class DashboardPages implements Area {
                         traffic,
                         Map.of(
                                 "usage",
-                                read(request, AdminOperation.TOKEN_LIST, BUSIEST),
+                                read(request, AdminOperation.USAGE_SHOW, BUSIEST),
                                 "slots",
                                 read(request, AdminOperation.TOKEN_LIST, Map.of()))));
     }

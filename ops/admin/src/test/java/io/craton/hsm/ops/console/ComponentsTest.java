@@ -58,7 +58,7 @@ class ComponentsTest {
 
         assertThat(chart.top()).isEqualTo(40);
         assertThat(chart.path(series)).isEqualTo("M0.5 100.0L1.5 25.0M3.5 75.0");
-assertThat(chart.dots(series)).isEqualTo("M3.5 75.0h0");
+        assertThat(chart.dots(series)).isEqualTo("M3.5 75.0h0");
         assertThat(chart.describe(2, Times.in("Asia/Tokyo"))).isEqualTo("09:02: no data");
     }
 

@@ -10,8 +10,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ClientCertificate;
-import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ViewportSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,25 +25,8 @@ import java.util.regex.Pattern;
 
 /** Drives a cluster's console with Chromium and collects browser console errors. */
 final class ConsoleBrowser implements AutoCloseable {
-    /** The width of a small phone, which every page must fit. */
-    static final int SMALLEST_WIDTH = 360;
-
-    static final int WIDTH = 1_280;
-
-    static final int HEIGHT = 800;
-
-    /** Every page that is reachable without signing in to a token. */
-    static final List<String> PAGES = List.of(
-            "/",
-            "/nodes",
-            "/slots",
-            "/slots/0",
-            "/objects",
-            "/sessions",
-            "/mechanisms",
-            "/self-tests",
-            "/operators",
-            "/audit");
+    static final ViewportSize DESKTOP = new ViewportSize(1_440, 900);
+    static final ViewportSize PHONE = new ViewportSize(390, 844);
 
     static final double PATIENCE_MILLIS = 90_000;
 
@@ -69,20 +53,16 @@ final class ConsoleBrowser implements AutoCloseable {
 
     /** A browser without a client certificate. */
     BrowserContext stranger() {
-        return patient(browser.newContext(options(WIDTH, ColorScheme.LIGHT)));
+        return patient(browser.newContext(options()));
     }
 
     /** A browser that presents the demo operator's certificate to {@code node}. */
-    BrowserContext operator(String node, int width, ColorScheme scheme) {
-        return showing("demo", node, options(width, scheme));
-    }
-
     BrowserContext operator(String node) {
         return operatorNamed("demo", node);
     }
 
     BrowserContext operatorNamed(String name, String node) {
-        return showing(name, node, options(WIDTH, ColorScheme.LIGHT));
+        return showing(name, node, options());
     }
 
     private BrowserContext showing(String name, String node, Browser.NewContextOptions options) {
@@ -98,11 +78,11 @@ final class ConsoleBrowser implements AutoCloseable {
         return context;
     }
 
-    private static Browser.NewContextOptions options(int width, ColorScheme scheme) {
+    private static Browser.NewContextOptions options() {
         return new Browser.NewContextOptions()
                 .setIgnoreHTTPSErrors(true)
-                .setViewportSize(width, HEIGHT)
-                .setColorScheme(scheme);
+                .setViewportSize(DESKTOP)
+                .setTimezoneId("UTC");
     }
 
     /** Signs in at {@code node} and returns the dashboard page. */
@@ -111,7 +91,7 @@ final class ConsoleBrowser implements AutoCloseable {
         page.onConsoleMessage(message -> complaints.add(message.text()));
         page.onPageError(complaints::add);
         page.navigate(url(node) + "/");
-        page.click("text=Sign in as demo");
+        page.click("text=Sign in as");
         page.waitForURL(url(node) + "/");
         return page;
     }
@@ -130,6 +110,52 @@ final class ConsoleBrowser implements AutoCloseable {
     static void seen(Locator what) {
         PlaywrightAssertions.assertThat(what.first())
                 .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(PATIENCE_MILLIS));
+    }
+
+    /** The visible button whose name starts with {@code name}; in the open dialog, if there is one. */
+    static Locator button(Page page, String name) {
+        return scope(page)
+                .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(Pattern.compile("^" + name)))
+                .first();
+    }
+
+    static Locator link(Page page, String name) {
+        return page.getByRole(
+                        AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true))
+                .first();
+    }
+
+    /** The visible field whose label starts with {@code label}; in the open dialog, if there is one. */
+    static Locator field(Page page, String label) {
+        return scope(page)
+                .getByLabel(Pattern.compile("^" + label))
+                .filter(new Locator.FilterOptions().setVisible(true))
+                .first();
+    }
+
+    private static Locator scope(Page page) {
+        return page.locator("dialog[open], body:not(:has(dialog[open]))");
+    }
+
+    /** Follows a link and waits for the new page and its script. */
+    static void follow(Page page, String name) {
+        leave(page, link(page, name));
+    }
+
+    /** Submits the open dialog, and returns the notice on the next page. */
+    static String submit(Page page) {
+        leave(page, page.locator("dialog[open] [type=submit]"));
+        return String.join(" ", page.locator("main > .notice").allInnerTexts());
+    }
+
+    /** Clicks something that replaces the page. Fails at once if a form is rejected instead. */
+    static void leave(Page page, Locator target) {
+        page.evaluate(
+                "document.querySelector('main').dataset.left = 'true'; document.querySelector('.problem')?.remove()");
+        target.click();
+        page.locator("main:not([data-left]), .problem").first().waitFor();
+        page.waitForLoadState();
+        assertThat(page.locator(".problem").allInnerTexts()).isEmpty();
     }
 
     /** The address of a node's console. */

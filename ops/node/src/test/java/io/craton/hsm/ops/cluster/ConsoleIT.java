@@ -1,23 +1,23 @@
 package io.craton.hsm.ops.cluster;
 
-import static io.craton.hsm.ops.cluster.ConsoleBrowser.HEIGHT;
-import static io.craton.hsm.ops.cluster.ConsoleBrowser.PAGES;
-import static io.craton.hsm.ops.cluster.ConsoleBrowser.SMALLEST_WIDTH;
-import static io.craton.hsm.ops.cluster.ConsoleBrowser.WIDTH;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.button;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import com.microsoft.playwright.options.ColorScheme;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,12 +25,27 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Browses the console of a three-node cluster. {@link KilledNodeIT} checks the console while a node is killed. */
+/** Checks what all pages of the console share, on a three-node cluster. {@link ConsoleTasksIT} checks each page, and {@link KilledNodeIT} the dashboard while a node is killed. */
 @Tag("cluster")
 @Timeout(240)
 class ConsoleIT {
     /** More than the number of tab stops on any page. */
     private static final int MAX_STOPS = 200;
+
+    private static final List<String> PAGES = List.of(
+            "/",
+            "/alerts",
+            "/keys",
+            "/applications",
+            "/slots",
+            "/slots/0",
+            "/sessions",
+            "/approvals",
+            "/audit",
+            "/operators",
+            "/nodes",
+            "/mechanisms/all",
+            "/self-tests");
 
     private static TestCluster cluster;
     private static ConsoleBrowser browser;
@@ -66,35 +81,10 @@ class ConsoleIT {
     }
 
     @Test
-    void everyPageCanBeReadInBothSchemesAndFitsTheSmallestScreen() throws IOException {
-        String contrast = resource("contrast.js");
+    void pagesWorkByKeyboardWithoutFocusTraps() {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
-            for (String path : PAGES) {
-                page.navigate(url() + path);
-                assertThat(page.locator("h1").count()).as(path).isEqualTo(1);
-                assertThat(page.locator(".cli code").textContent()).as(path).startsWith("craton-admin ");
-                for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
-                    page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-                    for (int width : List.of(SMALLEST_WIDTH, WIDTH)) {
-                        page.setViewportSize(width, HEIGHT);
-                        String where = path + " at " + width + ", " + scheme;
-                        assertThat(page.evaluate("document.documentElement.scrollWidth - innerWidth"))
-                                .as("overflow of " + where)
-                                .isEqualTo(0);
-                        assertThat((List<?>) page.evaluate(contrast)).as(where).isEmpty();
-                    }
-                }
-            }
-        }
-        assertThat(browser.complaints()).isEmpty();
-    }
-
-    @Test
-    void everyPageWorksByKeyboardWithoutFocusTraps() {
-        try (BrowserContext operator = browser.operator("n1")) {
-            Page page = browser.signIn(operator, "n1");
-            for (String path : PAGES) {
+            for (String path : List.of("/slots/0", "/operators", "/nodes", "/mechanisms/all")) {
                 page.navigate(url() + path);
                 page.keyboard().press("Tab");
                 assertThat(focused(page)).as("first stop of " + path).isEqualTo("Skip to content");
@@ -145,45 +135,75 @@ class ConsoleIT {
     }
 
     @Test
-    void createsAKeyThatIsFoundAgainAndDestroysIt() throws IOException {
+    void shortcutsMenusAndDialogsWorkByKeyboard() {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
-            page.navigate(url() + "/objects");
-            page.locator("#pin-" + cluster.slot()).fill(Files.readString(cluster.pinFile()));
-            page.locator("form[action='/slots/" + cluster.slot() + "/open'] button")
-                    .click();
-            page.locator("#make-label").fill("of-the-console");
-            page.click("text=Generate key");
-            seen(page.getByText("Key generated."));
+            page.keyboard().press("?");
+            seen(page.locator("dialog[open]").getByText("Keyboard shortcuts"));
+            page.keyboard().press("Escape");
+            page.keyboard().type("gn");
+            page.waitForURL(url() + "/nodes");
 
-            page.locator("#part").pressSequentially("THE-CONS");
-            PlaywrightAssertions.assertThat(page.locator("#rows tr"))
-                    .hasCount(2, new LocatorAssertions.HasCountOptions().setTimeout(ConsoleBrowser.PATIENCE_MILLIS));
-            page.locator("#rows a").first().click();
-            page.locator("input[type=checkbox]").check();
-            page.locator("form.danger button.danger").click();
-            seen(page.getByText("Object destroyed."));
+            page.keyboard().type("jj");
+            assertFocus(button(page, "Actions for node n2"));
+            page.keyboard().press("Enter");
+            assertFocus(button(page, "Drain node n2"));
+            page.keyboard().press("ArrowDown");
+            page.keyboard().press("Enter");
+            seen(page.locator("dialog[open] .loss").getByText("keeps 2 of its 3 copies"));
+            page.keyboard().press("Escape");
+            assertFocus(button(page, "Actions for node n2"));
+
+            page.navigate(url() + "/mechanisms/all");
+            page.keyboard().type("/ecdsa_sha3\n");
+            seen(page.getByText("ECDSA_SHA3_256"));
+        }
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    private static void assertFocus(Locator element) {
+        PlaywrightAssertions.assertThat(element)
+                .isFocused(new LocatorAssertions.IsFocusedOptions().setTimeout(ConsoleBrowser.PATIENCE_MILLIS));
+    }
+
+    @Test
+    void aRejectedFormKeepsItsInputUntilItIsClosed() {
+        try (BrowserContext operator = browser.operator("n1")) {
+            Page page = browser.signIn(operator, "n1");
+            follow(page, "Nodes");
+            button(page, "Actions for the cluster").click();
+            button(page, "Add a node").click();
+            Map.of("Name", "not a name", "Host", "example.test", "Raft port", "1", "Actor port", "2")
+                    .forEach((label, value) -> field(page, label).fill(value));
+            button(page, "Add").click();
+
+            seen(page.locator("dialog[open] [role=alert]"));
+            assertThat(field(page, "Host").inputValue()).isEqualTo("example.test");
+            button(page, "Cancel").click();
+            page.waitForCondition(() -> page.locator("[name=host]").inputValue().isEmpty());
         }
         assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
-    void allowsAnEnrolmentAndTriesAProvider() {
+    void showsTimesInTheChosenZoneAndCopiesValues() {
         try (BrowserContext operator = browser.operator("n1")) {
+            operator.grantPermissions(List.of("clipboard-read", "clipboard-write"));
             Page page = browser.signIn(operator, "n1");
-            page.navigate(url() + "/operators");
-            page.click("button:text-is('Allow enrolment')");
-            page.locator("dialog[open] [name=name]").fill("console-olga");
-            page.click("dialog[open] button[type=submit]");
-            seen(page.getByText("The operator may enrol until"));
-            seen(page.locator("tr", new Page.LocatorOptions().setHasText("console-olga"))
-                    .getByText("may enrol until"));
-            page.navigate(url() + "/operators/providers");
-            page.getByLabel("Actions for certificate").click();
-            page.locator("form[action='/providers/certificate/test'] button").click();
-            seen(page.getByText("The provider works."));
+            page.navigate(url() + "/nodes/certificates");
+            button(page, "Time zone").click();
+            field(page, "Show times in").selectOption("Asia/Tokyo");
+            submit(page);
+
+            Locator time = page.locator("time").first();
+            LocalDateTime expected =
+                    LocalDateTime.ofInstant(Instant.parse(time.getAttribute("datetime")), ZoneId.of("Asia/Tokyo"));
+            assertThat(time.textContent().replace(' ', 'T'))
+                    .isEqualTo(expected.truncatedTo(ChronoUnit.MINUTES).toString());
+            button(page, "Copy the command").click();
+            page.waitForCondition(
+                    () -> page.evaluate("navigator.clipboard.readText()").equals("craton-admin cluster certificates"));
         }
-        assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
@@ -191,19 +211,15 @@ class ConsoleIT {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
             page.navigate(url() + "/nodes");
-            page.evaluate("document.querySelector('form[action$=drain] [name=form-token]').value = 'x'");
-            page.locator("form[action$=drain] button").first().click();
+            page.evaluate("document.querySelector('form[action$=backup] [name=form-token]').value = 'x'");
+            button(page, "Actions for the cluster").click();
+            button(page, "Create a backup").click();
+            submit(page);
             seen(page.getByText("Nothing was changed"));
         }
     }
 
     private static String url() {
         return browser.url("n1");
-    }
-
-    private static String resource(String name) throws IOException {
-        try (InputStream in = Objects.requireNonNull(ConsoleIT.class.getResourceAsStream(name))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

@@ -1,0 +1,65 @@
+package io.craton.hsm.ops.cluster;
+
+import static java.util.Map.entry;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import java.util.Map;
+import java.util.Optional;
+
+/** The operation behind each form of the console, kept apart from the console's code so that tests can check it. */
+final class ConsoleActions {
+    /** By regular expression, in which {@code *} is one segment of the path. */
+    private static final Map<String, AdminOperation> BY_PATH = Map.ofEntries(
+            entry("/sign-out", AdminOperation.SIGN_IN_END),
+            entry("/nodes/add", AdminOperation.NODE_ADD),
+            entry("/nodes/backup", AdminOperation.BACKUP_CREATE),
+            entry("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE),
+            entry("/nodes/*/drain", AdminOperation.NODE_DRAIN),
+            entry("/nodes/*/remove", AdminOperation.NODE_REMOVE),
+            entry("/groups/*/leader", AdminOperation.GROUP_TRANSFER_LEADERSHIP),
+            entry("/self-tests/run", AdminOperation.SELF_TEST_RUN),
+            entry("/slots/create", AdminOperation.TOKEN_CREATE),
+            entry("/slots/*/rename", AdminOperation.TOKEN_RENAME),
+            entry("/slots/*/initialise", AdminOperation.TOKEN_INIT),
+            entry("/slots/*/force-init", AdminOperation.TOKEN_FORCE_INIT),
+            entry("/slots/*/blank", AdminOperation.TOKEN_DESTROY),
+            entry("/slots/*/user-pin", AdminOperation.PIN_RESET),
+            entry("/slots/*/pin-policy", AdminOperation.PIN_SET_POLICY),
+            entry("/slots/*/unlock", AdminOperation.PIN_UNLOCK),
+            entry("/slots/*/applications/*/evict", AdminOperation.APPLICATION_EVICT),
+            entry("/slots/*/sessions/*/close", AdminOperation.SESSION_CLOSE),
+            entry("/slots/*/open", AdminOperation.TOKEN_SESSION_OPEN),
+            entry("/keys/close", AdminOperation.TOKEN_SESSION_CLOSE),
+            entry("/slots/*/generate", AdminOperation.KEY_GENERATE),
+            entry("/slots/*/(import|keys/*/certificates)", AdminOperation.KEY_IMPORT),
+            entry("/slots/*/keys/*/csr", AdminOperation.KEY_CSR),
+            entry("/slots/*/keys/*(/certificates/*)?/destroy", AdminOperation.OBJECT_DESTROY),
+            entry("/applications", AdminOperation.APPLICATION_CREATE),
+            entry("/applications/*/(settings|credentials|credentials/remove)", AdminOperation.APPLICATION_SET),
+            entry("/applications/*/grant", AdminOperation.APPLICATION_GRANT),
+            entry("/applications/*/ungrant", AdminOperation.APPLICATION_UNGRANT),
+            entry("/applications/*/revoke", AdminOperation.APPLICATION_REVOKE),
+            entry("/applications/*/delete", AdminOperation.APPLICATION_DELETE),
+            entry("/approvals/*/approve", AdminOperation.APPROVAL_APPROVE),
+            entry("/approvals/*/deny", AdminOperation.APPROVAL_DENY),
+            entry("/operators/unlock", AdminOperation.OPERATOR_UNLOCK),
+            entry("/operators/allow-enrolment", AdminOperation.OPERATOR_ALLOW_ENROLMENT),
+            entry("/operators/reset-second-factor", AdminOperation.OPERATOR_RESET_SECOND_FACTOR),
+            entry("/operators/end-sessions", AdminOperation.OPERATOR_END_SESSIONS),
+            entry("/operators/roles/grant", AdminOperation.ROLE_GRANT),
+            entry("/operators/roles/revoke", AdminOperation.ROLE_REVOKE),
+            entry("/operators/providers/save", AdminOperation.PROVIDER_SET),
+            entry("/operators/providers/remove", AdminOperation.PROVIDER_REMOVE),
+            entry("/providers/*/test", AdminOperation.PROVIDER_TEST),
+            entry("/operators/sign-in-policy", AdminOperation.SIGN_IN_POLICY_SET),
+            entry("/operators/approval-rules", AdminOperation.APPROVAL_RULE_SET));
+
+    private ConsoleActions() {}
+
+    static Optional<AdminOperation> operation(String path) {
+        return BY_PATH.entrySet().stream()
+                .filter(each -> path.matches(each.getKey().replace("*", "[^/]+")))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+}
