@@ -21,7 +21,7 @@
 !{UnaryOperator<String> value = limit -> application.path("limits").path(limit).asInt() == 0 ? "" : application.path("limits").path(limit).asText();}
 !{BinaryOperator<String> shown = (limit, unit) -> !value.apply(limit).isEmpty() ? Format.count(application.path("limits").path(limit).asLong()) + unit : limit.endsWith("Second") ? "No limit" : "Default of the node";}
 @template.layout(frame = frame, lead = application.path("description").asText(), actions = @`
-@if(editable && !tokens.isEmpty())
+@if(editable && !tokens.isEmpty() && frame.may(AdminOperation.APPLICATION_GRANT))
   @template.ui.dialog(frame = frame, label = "Grant access", title = "Grant access to " + name, submit = "Grant", style = "primary", action = path + "/grant", cli = ApplicationLinks.command("grant", name) + " --token TOKEN --key LABEL", content = @`
     <div class="fields">
       @template.ui.select(label = "Token", name = "slot", options = tokens)
@@ -78,7 +78,7 @@
       <tbody>
         @for(JsonNode grant : grants.rows())
           <tr>
-            <th scope="row">${grant.path("words").asText()}</th>
+            <th scope="row">${grant.path("words").asText()} <span class="sub">${ApplicationLinks.tokensOf(grant.path("text").asText(), tokens)}</span></th>
             <td class="do">@if(editable && frame.may(AdminOperation.APPLICATION_UNGRANT))@template.ui.confirm(frame = frame, label = "Remove", about = "this grant", action = path + "/ungrant", fields = Map.of("grant", grant.path("text").asText()), cli = ApplicationLinks.command("ungrant", name, "--grant", grant.path("text").asText()), loss = name + " loses this grant, also in its open sessions: " + grant.path("words").asText() + ".")@endif</td>
           </tr>
         @endfor
@@ -88,6 +88,7 @@
     <p class="muted small">Private keys also need the token's user PIN.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
   @endif
 </section>
+<div class="columns">
 <section aria-labelledby="credentials">
   <h2 id="credentials">Credentials</h2>
   <table class="stack" aria-labelledby="credentials">
@@ -123,4 +124,5 @@
     </dl>
   </section>
 @endif
+</div>
 `)

@@ -25,17 +25,17 @@
   @template.ui.empty(title = filtered ? "No application matches" : "No application is registered", text = filtered ? "" : "Register an application, and grant it the keys that it needs.")
 @else
   <table class="stack" aria-label="Applications">
-    <thead><tr>@template.ui.th(list = list, column = "name", label = "Application")<th scope="col">State</th><th scope="col">Identified by</th><th scope="col">Access</th>@template.ui.th(list = list, column = "changed", label = "Changed", style = "wide-only")</tr></thead>
+    <thead><tr>@template.ui.th(list = list, column = "name", label = "Application")<th scope="col">State</th><th scope="col" class="wide-only">Identified by</th><th scope="col">Access</th>@template.ui.th(list = list, column = "changed", label = "Changed", style = "wide-only")</tr></thead>
     <tbody>
       @for(JsonNode application : list.rows())
         !{String name = application.path("name").asText();}
         !{JsonNode credentials = application.path("credentials");}
         !{JsonNode grants = application.path("grants");}
         <tr>
-          <th scope="row"><a href="${ApplicationLinks.page(name)}">${name}</a>@if(!application.path("description").asText().isEmpty())<span class="sub">${application.path("description").asText()}</span>@endif</th>
+          <th scope="row"><a href="${ApplicationLinks.page(name)}">${name}</a>@if(!application.path("description").asText().isEmpty())<span class="sub wide-only">${application.path("description").asText()}</span>@endif</th>
           <td>@template.applicationState(application = application)</td>
-          <td data-label="Identified by">${ApplicationLinks.capitalised(credentials.path(0).path("words").asText("–"))}@if(credentials.size() > 1)<span class="sub">and ${credentials.size() - 1} more</span>@endif</td>
-          <td data-label="Access">${grants.path(0).path("words").asText("None")}@if(grants.size() > 1)<span class="sub">and ${grants.size() - 1} more</span>@endif</td>
+          <td class="wide-only">${ApplicationLinks.capitalised(credentials.path(0).path("words").asText("–"))}@if(credentials.size() > 1)<span class="sub">and ${credentials.size() - 1} more</span>@endif</td>
+          <td>${grants.path(0).path("words").asText("None")}@if(grants.size() > 1)<span class="sub">and ${grants.size() - 1} more</span>@endif</td>
           <td class="wide-only">@template.ui.time(frame = frame, at = application.path("changedAt").asText(), style = "ago", none = "–")</td>
         </tr>
       @endfor

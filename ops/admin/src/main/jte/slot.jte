@@ -68,7 +68,7 @@
         </tbody>
       </table>
       @if(token.at("/userPin/owners").size() > 8 || token.at("/soPin/owners").size() > 8)
-        <p class="muted">There are more. The command below lists all.</p>
+        <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif
     </section>
   @endif

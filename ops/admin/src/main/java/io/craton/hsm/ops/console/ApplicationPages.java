@@ -115,9 +115,8 @@ final class ApplicationPages implements Area {
     /** Slot numbers and their texts. Empty if the tokens do not answer, which must not prevent a revocation. */
     private List<String> tokens(SignedInRequest request) {
         List<String> options = new ArrayList<>();
-        if (request.may(AdminOperation.APPLICATION_GRANT)
-                && api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of())
-                        instanceof Reply.Answered(JsonNode slots)) {
+        if (api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of())
+                instanceof Reply.Answered(JsonNode slots)) {
             for (JsonNode slot : slots.path("slots")) {
                 String label = slot.path("token").path("label").asText("");
                 options.add(slot.path("slot").asText());
