@@ -55,8 +55,8 @@
       <h1>${frame.title()}</h1>
       @if(!lead.isEmpty())<p class="muted">${lead}</p>@endif
     </div>
-    @if(actions != null)<div class="row">${actions}</div>@endif
     @template.ui.cli(command = frame.commandLine())
+    @if(actions != null)<div class="row">${actions}</div>@endif
   </div>
   @if(frame.notice().isPresent())
     <div class="notice ${frame.notice().get().good() ? "good" : "bad"}" role="${frame.notice().get().good() ? "status" : "alert"}">

@@ -66,7 +66,7 @@ class ConsolePicturesIT {
             Map.entry("/audit/usage?slot&handle", "audit-usage"));
 
     private final List<LoopClient> applications = new ArrayList<>();
-    private final PageChecks checks = new PageChecks();
+    private final PageChecks checks = new PageChecks(true);
     private TestCluster cluster;
     private ConsoleBrowser browser;
 

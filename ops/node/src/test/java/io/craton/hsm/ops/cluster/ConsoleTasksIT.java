@@ -31,7 +31,7 @@ class ConsoleTasksIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String KEY = "invoices";
 
-    private final PageChecks checks = new PageChecks();
+    private final PageChecks checks = new PageChecks(false);
     private TestCluster cluster;
     private ConsoleBrowser browser;
 

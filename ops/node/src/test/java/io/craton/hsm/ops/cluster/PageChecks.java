@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import com.deque.html.axecore.args.AxeRunOptions;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.DESKTOP;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.PHONE;
 
@@ -36,6 +37,11 @@ final class PageChecks {
 
     /** The pages and dialogs whose appearance has been checked. That is slow, so it is not repeated for each role. */
     private final Set<String> inspected = new HashSet<>();
+
+private final boolean thorough;
+
+/** @param thorough whether axe-core also analyses each page on a phone in the dark scheme, which doubles the time */
+PageChecks(boolean thorough) {this.thorough = thorough;}
 
     Set<String> problems() {
         return problems;
@@ -84,7 +90,7 @@ final class PageChecks {
 
     /** Checks the current page. */
     void check(Page page, String kind, Set<Role> roles) {
-        if (page.locator("h1").count() != 1 || page.locator(".heading .cli").count() != 1) {
+        if (page.locator("h1").count() != 1 || page.locator(".heading > .cli").count() != 1) {
             problems.add(kind + ": needs one title and one command");
         }
         page.locator(".cli code").allTextContents().forEach(command -> checkCommand(kind, command));
@@ -127,7 +133,7 @@ final class PageChecks {
         measure(page, kind, SMALL_PHONE, false);
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
         measure(page, kind, PHONE, true);
-        analyse(new AxeBuilder(page), kind + " on a phone");
+        if (thorough) {analyse(new AxeBuilder(page), kind + " on a phone");}
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
         measure(page, kind, DESKTOP, true);
         analyse(new AxeBuilder(page), kind);
@@ -167,8 +173,10 @@ final class PageChecks {
     }
 
     private void analyse(AxeBuilder axe, String where) {
+AxeRunOptions options = new AxeRunOptions();
+options.setResultTypes(List.of("violations"));
         // The legacy mode runs in the page itself, which is faster and sufficient without frames.
-        AxeResults results = axe.setLegacyMode(true).analyze();
+        AxeResults results = axe.options(options).setLegacyMode(true).analyze();
         if (results.isErrored()) {
             problems.add(where + ": " + results.getErrorMessage());
             return;
