@@ -7,10 +7,10 @@
 <li class="${tone}">
   <p>
     @template.ui.badge(text = alert.path("severity").asText(), tone = tone)
-    <strong>${alert.path("title").asText()}: ${alert.path("subject").asText()}</strong>
+    <strong>${alert.path("title").asText()}${alert.path("subjectType").asText().equals("cluster") ? "" : ": " + alert.path("subject").asText()}</strong>
     <span class="muted small">since @template.ui.time(frame = frame, at = alert.path("since").asText())</span>
   </p>
-  <p>${alert.path("detail").asText()}</p>
+  <p>${frame.times().within(alert.path("detail").asText())}</p>
   <p class="muted ${runbook ? "" : "wide-only"}">${alert.path("action").asText()}</p>
   @if(runbook)
     <p class="muted small">Runbook: @template.ui.code(value = alert.path("runbook").asText(), what = "the path of the runbook")</p>

@@ -28,7 +28,7 @@
             <td>@template.ui.badge(text = state.equals("pending") || state.equals("approved") ? "expired" : state, tone = state.equals("executed") ? "good" : state.equals("started") ? "warn" : "")</td>
           @else
             <td data-label="Expires">@template.ui.time(frame = frame, at = approval.path("until").asText())</td>
-            <td>
+            <td class="do">
               @if(frame.may(AdminOperation.APPROVAL_APPROVE))
                 <div class="row">
                   @if(approvable.contains(id))

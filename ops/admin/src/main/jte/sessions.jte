@@ -31,11 +31,11 @@
           <td data-label="Connected to">${process.path("nodes").isEmpty() ? "not connected" : Format.joined(process.path("nodes"))}</td>
           <td data-label="Sessions"><a href="${Query.with("/sessions", Map.of("slot", slot), "process", id)}">${sessions} open<span class="unseen"> of ${name}</span></a></td>
           <td data-label="Process" class="wide-only">@template.ui.code(value = id, what = "process ID", shown = "…" + id.substring(Math.max(0, id.length() - 8)))</td>
-          <td class="do">
+          <td class="do">@template.ui.menu(about = name, content = @`
             @if(frame.may(AdminOperation.APPLICATION_EVICT))
               @template.ui.confirm(frame = frame, label = "Evict", about = name, action = "/slots/" + slot + "/applications/" + id + "/evict", loss = "This closes " + (sessions == 1 ? "the session" : "all " + sessions + " sessions") + " of this process, destroys its session objects and logs it out. It can connect again unless you revoke the application.", cli = "craton-admin session evict --slot " + slot + " " + id)
             @endif
-          </td>
+          `)</td>
         </tr>
       @endfor
     </tbody>

@@ -102,10 +102,9 @@ public record Chart(
                 .collect(Collectors.joining());
     }
 
-    /** The labels of the time axis: start, middle and end. */
+    /** The labels of the time axis: start, middle and end. The last step is always in progress. */
     public List<String> ticks(Times times) {
-        int last = step.toDays() >= 1 ? Math.max(0, width() - 1) : width();
-        return IntStream.of(0, last / 2, last).mapToObj(i -> when(i, times)).toList();
+        return List.of(when(0, times), when(width() / 2, times), step.toDays() >= 1 ? when(width() - 1, times) : "now");
     }
 
     /** The time and values of one step. */

@@ -55,7 +55,7 @@ final class DashboardPages implements Area {
                                 read(request, AdminOperation.TOKEN_LIST, Map.of()))));
     }
 
-    /** Renders the part of the dashboard that is updated every second. */
+    /** Renders the part of the dashboard that {@link LiveStatus} updates. */
     String live(SignedInRequest request) {
         return switch (api.get(request.caller(), AdminOperation.CLUSTER_SHOW, Map.of(), Map.of())) {
             case Reply.Answered(JsonNode cluster) ->

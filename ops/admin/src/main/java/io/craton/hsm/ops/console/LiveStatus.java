@@ -23,13 +23,15 @@ final class LiveStatus implements AutoCloseable {
     static final int MAX_STREAMS = 32;
 
     private static final Logger LOG = LoggerFactory.getLogger(LiveStatus.class);
-    private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(1);
+
+    /** An update takes four API requests, which count towards the rate limit of the browser's address. */
+    private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(2);
 
     private final Semaphore streams = new Semaphore(MAX_STREAMS);
     private final CountDownLatch closing = new CountDownLatch(1);
 
     /**
-     * Sends the status to one browser every second, until it disconnects, {@code authenticate} returns empty, or the
+     * Sends the status to one browser every two seconds, until it disconnects, {@code authenticate} returns empty, or the
      * console closes.
      *
      * @param render renders the part of the page that is replaced

@@ -8,10 +8,13 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Formats and parses times in the operator's time zone. Instants are ISO 8601 text, as in the API. */
 public record Times(ZoneId zone) {
     public static final Times UTC = new Times(ZoneId.of("UTC"));
+
+    private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
 
     /** Uses UTC if the zone is unknown. */
     static Times in(String zone) {
@@ -37,6 +40,17 @@ public record Times(ZoneId zone) {
     /** To the second, with the name of the zone. */
     public String full(String instant) {
         return second(instant) + " " + zone.getId();
+    }
+
+    /** Replaces the instants in a sentence of the API. */
+    public String within(String sentence) {
+        return INSTANT.matcher(sentence).replaceAll(found -> {
+            try {
+                return second(found.group());
+            } catch (DateTimeException e) {
+                return found.group();
+            }
+        });
     }
 
     /** The value of a {@code datetime-local} field. */

@@ -23,6 +23,7 @@ class ComponentsTest {
 
         assertThat(berlin.minute("2026-07-01T22:30:15Z")).isEqualTo("2026-07-02 00:30");
         assertThat(berlin.parse("2026-01-01T12:00")).contains(Instant.parse("2026-01-01T11:00:00Z"));
+        assertThat(berlin.within("Since 2026-01-01T11:00:00Z.")).isEqualTo("Since 2026-01-01 12:00:00.");
         assertThat(berlin.parse("soon")).isEmpty();
         assertThat(Times.in("<script>")).isEqualTo(Times.UTC);
     }

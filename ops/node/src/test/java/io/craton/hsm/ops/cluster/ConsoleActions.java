@@ -52,7 +52,9 @@ final class ConsoleActions {
             entry("/operators/providers/remove", AdminOperation.PROVIDER_REMOVE),
             entry("/providers/*/test", AdminOperation.PROVIDER_TEST),
             entry("/operators/sign-in-policy", AdminOperation.SIGN_IN_POLICY_SET),
-            entry("/operators/approval-rules", AdminOperation.APPROVAL_RULE_SET));
+            entry("/operators/approval-rules", AdminOperation.APPROVAL_RULE_SET),
+            entry("/operators/certificates/enrol", AdminOperation.OPERATOR_CERTIFICATE_CREATE),
+            entry("/operators/certificates/revoke", AdminOperation.OPERATOR_CERTIFICATE_REVOKE));
 
     private ConsoleActions() {}
 

@@ -4,7 +4,9 @@ import static io.craton.hsm.ops.cluster.ConsoleBrowser.DESKTOP;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.PHONE;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.button;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.leave;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
@@ -132,6 +134,7 @@ class ConsolePicturesIT {
                                 kind,
                                 kind.contains("?") ? "" : kind.substring(1).replace('/', '-'))));
         inspectDialogs(page);
+        operateNodes(page);
         inspectAFailure(page);
         assertThat(checks.problems()).isEmpty();
     }
@@ -189,14 +192,14 @@ class ConsolePicturesIT {
             for (String operation : List.of("token.destroy", "application.revoke")) {
                 post(page, "/operators/approval-rules", "operation", operation, "approvers", "1");
             }
+            for (String service : SERVICES) {
+                post(page, "/applications/" + service + "-canary/revoke");
+            }
             post(
                     page,
                     "/slots/0/blank",
                     "serial",
                     page.locator("[name=serial]").first().inputValue());
-            for (String service : SERVICES) {
-                post(page, "/applications/" + service + "-canary/revoke");
-            }
         }
     }
 
@@ -214,6 +217,18 @@ class ConsolePicturesIT {
         button(page, "Grant access").click();
         pictures(page, "application-grant");
         page.keyboard().press("Escape");
+    }
+
+    private static void operateNodes(Page page) {
+        follow(page, "Nodes");
+        button(page, "Actions for the cluster").click();
+        button(page, "Create a backup").click();
+        assertThat(submit(page)).startsWith("Backup written to ");
+        button(page, "Actions for node n2").click();
+        button(page, "Drain").click();
+        submit(page);
+        button(page, "Actions for node n2").click();
+        leave(page, button(page, "Stop draining"));
     }
 
     private void inspectAFailure(Page page) {

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cluster;
 
-import com.deque.html.axecore.args.AxeRunOptions;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.DESKTOP;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.PHONE;
 
+import com.deque.html.axecore.args.AxeRunOptions;
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.deque.html.axecore.results.AxeResults;
 import com.microsoft.playwright.Locator;
@@ -38,10 +38,12 @@ final class PageChecks {
     /** The pages and dialogs whose appearance has been checked. That is slow, so it is not repeated for each role. */
     private final Set<String> inspected = new HashSet<>();
 
-private final boolean thorough;
+    private final boolean thorough;
 
-/** @param thorough whether axe-core also analyses each page on a phone in the dark scheme, which doubles the time */
-PageChecks(boolean thorough) {this.thorough = thorough;}
+    /** @param thorough whether axe-core also analyses each page on a phone in the dark scheme, which doubles the time */
+    PageChecks(boolean thorough) {
+        this.thorough = thorough;
+    }
 
     Set<String> problems() {
         return problems;
@@ -133,7 +135,9 @@ PageChecks(boolean thorough) {this.thorough = thorough;}
         measure(page, kind, SMALL_PHONE, false);
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
         measure(page, kind, PHONE, true);
-        if (thorough) {analyse(new AxeBuilder(page), kind + " on a phone");}
+        if (thorough) {
+            analyse(new AxeBuilder(page), kind + " on a phone");
+        }
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
         measure(page, kind, DESKTOP, true);
         analyse(new AxeBuilder(page), kind);
@@ -173,8 +177,8 @@ PageChecks(boolean thorough) {this.thorough = thorough;}
     }
 
     private void analyse(AxeBuilder axe, String where) {
-AxeRunOptions options = new AxeRunOptions();
-options.setResultTypes(List.of("violations"));
+        AxeRunOptions options = new AxeRunOptions();
+        options.setResultTypes(List.of("violations"));
         // The legacy mode runs in the page itself, which is faster and sufficient without frames.
         AxeResults results = axe.options(options).setLegacyMode(true).analyze();
         if (results.isErrored()) {
