@@ -72,13 +72,15 @@ class CommandLinesTest {
     void everyPageShowsACommandThatTheProgramTakes() {
         Set<String> lines = new HashSet<>();
         routes.pages().values().stream()
-                .map(page ->
-                        page.render(request(), new PageRequest(Map.of("slot", "1", "key", "42", "name", "web"), Map.of(), false)))
+                .map(page -> page.render(
+                        request(), new PageRequest(Map.of("slot", "1", "key", "42", "name", "web"), Map.of(), false)))
                 .filter(page -> page.fileName().isEmpty())
                 .forEach(page -> lines.add(taken(page)));
         lines.add(taken(writer.notFound(request())));
         lines.add(taken(writer.refusedForm(request())));
-        assertThat(lines).hasSizeGreaterThan(8).contains("craton-admin key show --slot 1 --handle 42");
+        assertThat(lines)
+                .hasSizeGreaterThan(8)
+                .contains("craton-admin key list --slot 1", "craton-admin application show web");
     }
 
     @Test
