@@ -24,7 +24,7 @@
     @endif
     @for(JsonNode certificate : details.path("certificates"))
       !{String subject = certificate.path("subject").asText();}
-      <details class="card" open="${details.path("certificates").size() == 1}">
+      <details open="${details.path("certificates").size() == 1}">
         <summary>${subject}
           @if(!certificate.path("matchesKey").asBoolean())
             @template.ui.badge(text = "For another key", tone = "bad")

@@ -8,7 +8,7 @@
 <dl class="facts">
   @if(key.has("keyType"))
     @template.ui.fact(name = "Type", value = key.path("algorithm").asText())
-    @template.ui.fact(name = "Can be used to", value = KeyFormat.usages(key))
+    @template.ui.fact(name = "Usage", value = KeyFormat.usages(key))
   @endif
   @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(key), tone = KeyFormat.tone(key)) ${KeyFormat.consequence(key)}`)
   @template.ui.fact(name = "Validity", value = KeyFormat.validity(key))

@@ -1,6 +1,6 @@
 package io.craton.hsm.core.admin;
 
-/** An action that an operator may be allowed to perform. Using keys is not one of them: that requires a token's PIN. */
+/** An action that an operator may be allowed to perform. None of them replaces a token's PIN, which private keys need. */
 public enum Permission {
     VIEW_STATUS("see nodes, groups, slots, sessions and metrics"),
     OPERATE_NODES("drain a node, move leadership, close sessions, run self-tests, collect diagnostics"),
@@ -8,7 +8,7 @@ public enum Permission {
     CHANGE_CLUSTER_KEY("replace the cluster key"),
     MANAGE_APPLICATIONS("create, change and revoke applications, grant them keys"),
     MANAGE_TOKENS("create, rename, initialise and delete tokens, set and unlock their PINs"),
-    MANAGE_OBJECTS("see, import and destroy objects of a token, change their attributes"),
+    MANAGE_OBJECTS("see, generate, import and destroy objects of a token, sign certificate requests"),
     MANAGE_OPERATORS("manage operators: roles, certificates, providers, sessions, second factors and approval rules"),
     APPROVE_REQUESTS("approve or deny other operators' requests"),
     READ_AUDIT("read the audit log"),

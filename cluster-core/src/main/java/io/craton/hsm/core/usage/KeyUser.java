@@ -1,6 +1,7 @@
 package io.craton.hsm.core.usage;
 
 import io.craton.hsm.core.audit.Caller;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 
 /** An application or an operator that has created or used a key. */
@@ -13,7 +14,8 @@ public record KeyUser(String name, boolean isOperator) implements Comparable<Key
         if (name.codePointCount(0, name.length()) > UsageLimits.MAX_NAME_CHARACTERS) {
             name = name.substring(0, name.offsetByCodePoints(0, UsageLimits.MAX_NAME_CHARACTERS));
         }
-        name = name.intern();
+        // Half a surrogate pair would be stored as another character, and change the order of a snapshot's users.
+        name = new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8).intern();
     }
 
     public static KeyUser of(Caller caller) {

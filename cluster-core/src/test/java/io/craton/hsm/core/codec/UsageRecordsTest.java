@@ -7,9 +7,15 @@ import io.craton.hsm.core.Golden;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class UsageRecordsTest {
@@ -29,6 +35,17 @@ final class UsageRecordsTest {
         assertThat(state.usage().histories()).isNotEmpty();
         assertThat(TokenStateCodec.decode(TokenStateCodec.encode(state))).isEqualTo(state);
         assertThat(TokenStateParts.decode(TokenStateParts.encode(state))).isEqualTo(state);
+    }
+
+    @Test
+    void readsBackNamesThatAreNotValidUnicode() {
+        List<UsageReport.Entry> entries = Stream.of("a", String.valueOf(Character.MIN_SURROGATE))
+                .map(name -> new UsageReport.Entry(
+                        UsageReport.SESSION_KEYS, new UseCount(1, new UserAndTime(new KeyUser(name, true), 0))))
+                .toList();
+        TokenState used = TokenMachine.evolve(state, new TokenEvent.UsesReported(new UsageReport("n2/00", 1, entries)));
+
+        assertThat(TokenStateCodec.decode(TokenStateCodec.encode(used))).isEqualTo(used);
     }
 
     @Test

@@ -53,7 +53,7 @@ final class KeyWords {
         Attributes main = group.main().attributes();
         if (Stream.of(AttributeType.DECRYPT, AttributeType.UNWRAP, AttributeType.DECAPSULATE, AttributeType.DERIVE)
                 .anyMatch(main::flag)) {
-            sentences.add("Data and keys that depend on this key can no longer be decrypted.");
+            sentences.add("Anything that only this key can decrypt, unwrap or derive is lost too.");
         }
         if (main.objectClass().filter(ObjectClass::isKey).isPresent()) {
             sentences.add(use(key, users, recorded));

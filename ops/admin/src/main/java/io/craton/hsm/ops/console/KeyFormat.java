@@ -46,13 +46,13 @@ public final class KeyFormat {
         return label.isEmpty() ? "Object " + key.path("key").asText() : Printable.of(Printable.shortened(label));
     }
 
-    /** For example "Key pair, 2 certificates". */
+    /** For example "Key pair with 2 certificates". */
     public static String kind(JsonNode key) {
         String kind = key.path("kind").asText();
         int certificates =
                 kind.equals("certificate") ? 0 : key.path("certificates").asInt();
         return capitalised(Format.words(kind))
-                + (certificates == 0 ? "" : ", " + ChangeSummary.count(certificates, "certificate"));
+                + (certificates == 0 ? "" : " with " + ChangeSummary.count(certificates, "certificate"));
     }
 
     /** For example "Sign and verify signatures". */

@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.crypto.encoding.PemBlock;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeyResourcesTest {
@@ -209,6 +211,21 @@ class KeyResourcesTest {
                         .forEach(step -> assertThat(
                                         refusedImport(PemBlock.text(label, Arrays.copyOf(encoded, 8 * step))))
                                 .startsWith("The PEM text cannot be imported")));
+    }
+
+    @Test
+    @Tag("long")
+    void saysWhenATokenHasTooManyObjectsAndStillFindsTheNewest() {
+        Attributes data = Attributes.builder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.TOKEN, true)
+                .build();
+        keys.as("loader", TokenAccess.MAX_OBJECTS, session -> new HsmRequest.CreateObject(session, Template.of(data)));
+        assertThat(keys.list(Map.of()).path("truncated").asBoolean()).isFalse();
+        keys.generate("aes", "newest");
+
+        assertThat(keys.list(Map.of()).path("truncated").asBoolean()).isTrue();
+        assertThat(labels(Map.of("search", "newest"))).containsExactly("newest");
     }
 
     private String refusedImport(String pem) {

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The services for operators. A test checks that there is one for each permission that an API route requires.
@@ -33,8 +35,9 @@ record OperatorService(Permission permission, Set<Operation> operations, Map<Ssp
                     Permission.MANAGE_TOKENS, Map.of(PIN, "WZ", SECRET_KEY, "Z", PRIVATE_KEY, "Z", PUBLIC_KEY, "Z")),
             new OperatorService(
                     Permission.MANAGE_OBJECTS,
-                    ApplicationService.GENERATE.operations(),
-                    Map.of(PIN, "W", SECRET_KEY, "GWZ", PRIVATE_KEY, "GWZ", PUBLIC_KEY, "GRWZ")),
+                    Stream.concat(ApplicationService.GENERATE.operations().stream(), Stream.of(Operation.SIGN))
+                            .collect(Collectors.toUnmodifiableSet()),
+                    Map.of(PIN, "W", SECRET_KEY, "GWZ", PRIVATE_KEY, "GWEZ", PUBLIC_KEY, "GRWZ")),
             new OperatorService(Permission.MANAGE_APPLICATIONS, Map.of()),
             new OperatorService(Permission.MANAGE_OPERATORS, Map.of(OPERATOR_SECRET, "Z")),
             new OperatorService(Permission.APPROVE_REQUESTS, Map.of()),

@@ -1,0 +1,33 @@
+package io.craton.hsm.actors.token;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.util.Collections;
+import org.junit.jupiter.api.Test;
+
+final class SnapshotPaceTest {
+    @Test
+    void asksForASnapshotAfterAFewLargeReports() {
+        UsageReport.Entry entry = new UsageReport.Entry(
+                ObjectHandle.ofToken(1), new UseCount(1, new UserAndTime(new KeyUser("web", false), 0)));
+        TokenEvent report = new TokenEvent.UsesReported(
+                new UsageReport("n1/00", 1, Collections.nCopies(UsageLimits.MAX_REPORT_ENTRIES, entry)));
+        int reports = SnapshotPace.REPORTED_ENTRIES / UsageLimits.MAX_REPORT_ENTRIES;
+        SnapshotPace pace = new SnapshotPace();
+
+        for (int number = 1; number <= 2 * reports; number++) {
+            pace.applied(report);
+            assertThat(pace.isDue(TokenState.blank(new SlotId(0)), report, number))
+                    .isEqualTo(number % reports == 0);
+        }
+    }
+}
