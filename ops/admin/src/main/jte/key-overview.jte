@@ -1,4 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
 @import io.craton.hsm.ops.console.KeyFormat
@@ -59,7 +60,7 @@
           </tbody>
         </table>
       @endif
-      @if(frame.may(Frame.Section.AUDIT))
+      @if(frame.may(AdminOperation.AUDIT_KEY_USAGE))
         <p><a href="/audit/usage?slot=${details.path("slot").asText()}&amp;handle=${key.path("key").asText()}">Who used this key, according to the audit log</a></p>
       @else
         <p class="muted small">Operators who may read the audit log can see every use.</p>

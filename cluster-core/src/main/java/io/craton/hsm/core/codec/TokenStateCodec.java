@@ -23,6 +23,7 @@ import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.TokenState.Initialization;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,12 +55,13 @@ public final class TokenStateCodec {
     }
 
     private static TokenStateProto toProto(TokenState state) {
-        return withoutObjects(state)
+        return withoutObjects(state, state.usage().totals().keySet())
                 .addAllObjects(SharedRecords.writeObjects(state.objects().values()))
                 .build();
     }
 
-    static TokenStateProto.Builder withoutObjects(TokenState state) {
+    /** @param statistics the objects whose statistics are included */
+    static TokenStateProto.Builder withoutObjects(TokenState state, Collection<ObjectHandle> statistics) {
         TokenStateProto.Builder proto = TokenStateProto.newBuilder()
                 .setVersion(VERSION)
                 .setSlot(state.slot().value())
@@ -72,7 +74,7 @@ public final class TokenStateCodec {
         state.initialization()
                 .ifPresent(it -> proto.setInitialization(SharedRecords.write(it.request()))
                         .setInitializationContent(SharedRecords.writeContent(it.content())));
-        UsageRecords.write(state.usage(), proto);
+        UsageRecords.writeUsers(state.usage(), UsageRecords.writeKeys(state.usage(), statistics, proto));
         proto.setEncryptionsFloor(state.encryptions().floor());
         state.encryptions()
                 .used()

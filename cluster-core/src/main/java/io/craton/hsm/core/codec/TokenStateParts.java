@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.usage.UsageLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -41,17 +42,30 @@ public final class TokenStateParts {
      */
     public static List<Supplier<byte[]>> encode(TokenState state) {
         List<List<StoredObject>> objects = cut(state.objects().values());
+        List<List<ObjectHandle>> statistics = cut(state.usage());
+        boolean hasManyStatistics = statistics.size() > 1;
         List<byte[]> others = cut(Check.readable(
-                TokenStateCodec.withoutObjects(state).build(),
+                TokenStateCodec.withoutObjects(
+                                state,
+                                hasManyStatistics
+                                        ? List.of()
+                                        : state.usage().totals().keySet())
+                        .build(),
                 proto -> TokenStateCodec.fromProto(proto, state.objects()),
                 RecordLimits.MAX_STATE_BYTES,
                 WHAT));
-        if (others.size() == 1 && objects.size() <= 1) {
+        if (others.size() == 1 && objects.size() <= 1 && !hasManyStatistics) {
             return List.of(() -> TokenStateCodec.encode(state));
         }
         List<Supplier<byte[]>> parts = new ArrayList<>();
         others.forEach(part -> parts.add(part::clone));
         objects.forEach(some -> parts.add(() -> encode(some)));
+        if (hasManyStatistics) {
+            statistics.forEach(
+                    keys -> parts.add(() -> UsageRecords.writeKeys(state.usage(), keys, TokenStateProto.newBuilder())
+                            .build()
+                            .toByteArray()));
+        }
         return parts;
     }
 
@@ -95,6 +109,21 @@ public final class TokenStateParts {
                 room = PART_BYTES;
             }
             parts.getLast().add(object);
+            room -= bytes;
+        }
+        return parts;
+    }
+
+    private static List<List<ObjectHandle>> cut(UsageLedger usage) {
+        List<List<ObjectHandle>> parts = new ArrayList<>();
+        int room = 0;
+        for (ObjectHandle key : usage.totals().keySet()) {
+            int bytes = UsageRecords.maxBytes(usage.of(key));
+            if (bytes > room) {
+                parts.add(new ArrayList<>());
+                room = PART_BYTES;
+            }
+            parts.getLast().add(key);
             room -= bytes;
         }
         return parts;

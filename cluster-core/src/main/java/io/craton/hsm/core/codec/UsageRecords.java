@@ -25,6 +25,7 @@ import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,9 @@ final class UsageRecords {
     private static final int MAX_REPORTER_BYTES = RecordLimits.MAX_NODE_BYTES + 64;
 
     private static final long MAX_DAY = TimeUnit.MILLISECONDS.toDays(UsageLimits.MAX_MILLIS);
+
+    /** Two numbers with their framing. */
+    private static final int NUMBERS_BYTES = 24;
 
     private UsageRecords() {}
 
@@ -81,9 +85,29 @@ final class UsageRecords {
         return new UsageReport.Entry(new ObjectHandle(proto.getKey()), read(proto.getCount()));
     }
 
-    /** Writes nothing for an empty ledger, so that older builds can read the state. */
-    static void write(UsageLedger ledger, TokenStateProto.Builder proto) {
-        ledger.totals().keySet().forEach(key -> proto.addKeyStatistics(write(ledger.of(key))));
+    static TokenStateProto.Builder writeKeys(
+            UsageLedger ledger, Collection<ObjectHandle> keys, TokenStateProto.Builder proto) {
+        keys.forEach(key -> proto.addKeyStatistics(write(ledger.of(key))));
+        return proto;
+    }
+
+    /** An upper bound of the encoded size. */
+    static int maxBytes(KeyStatistics key) {
+        int bytes = NUMBERS_BYTES * (1 + key.history().days().days().size())
+                + key.totals().created().map(UsageRecords::maxBytes).orElse(0)
+                + key.totals().used().map(used -> maxBytes(used.last())).orElse(0);
+        for (UseCount user : key.history().users()) {
+            bytes += maxBytes(user.last());
+        }
+        return bytes;
+    }
+
+    private static int maxBytes(UserAndTime it) {
+        return 2 * NUMBERS_BYTES + 3 * it.user().name().length();
+    }
+
+    /** Writes the rest of the ledger. An empty ledger adds nothing, so that older builds can read the state. */
+    static void writeUsers(UsageLedger ledger, TokenStateProto.Builder proto) {
         ledger.users()
                 .forEach((user, days) -> proto.addUserStatistics(
                         UserStatisticsProto.newBuilder().setUser(write(user)).addAllDays(write(days))));

@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Golden;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
+import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -49,8 +55,28 @@ final class UsageRecordsTest {
     }
 
     @Test
+    void writesManyStatisticsInPartsOfBoundedSize() {
+        UserAndTime by = new UserAndTime(new KeyUser("€".repeat(UsageLimits.MAX_NAME_CHARACTERS), false), 1);
+        TokenState large = state;
+        for (int number = 10; number < 7_000; number++) {
+            ObjectHandle handle = ObjectHandle.ofToken(number);
+            StoredObject object = new StoredObject(handle, Samples.OBJECT.uid(), false, Octets.EMPTY, Optional.empty());
+            large = TokenMachine.evolve(large, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(object)));
+            large = TokenMachine.evolve(large, new TokenEvent.ObjectsAttributed(List.of(handle), by));
+        }
+
+        List<Supplier<byte[]>> parts = TokenStateParts.encode(large);
+
+        assertThat(parts).hasSizeGreaterThan(3).allMatch(part -> part.get().length <= TokenStateParts.PART_BYTES);
+        assertThat(TokenStateParts.decode(parts)).isEqualTo(large);
+    }
+
+    @Test
     void refusesStatisticsOfAnObjectThatDoesNotExist() {
-        byte[] withoutObjects = TokenStateCodec.withoutObjects(state).build().toByteArray();
+        byte[] withoutObjects = TokenStateCodec.withoutObjects(
+                        state, state.usage().totals().keySet())
+                .build()
+                .toByteArray();
 
         assertThatThrownBy(() -> TokenStateCodec.decode(withoutObjects)).isInstanceOf(CorruptRecordException.class);
     }
