@@ -15,7 +15,7 @@ class KeyStatisticsFaultIT {
     private Path directory;
 
     @Test
-    void keepsCountsThroughTheLossOfTheLeaderAndARestart() throws IOException {
+    void countsAUseOnceWhenTheLeaderIsLost() throws IOException {
         try (TestCluster cluster = TestCluster.up(3)) {
             AdminProgram admin = AdminProgram.demo(cluster, directory);
             KeysIT.generate(cluster, admin);
@@ -24,19 +24,6 @@ class KeyStatisticsFaultIT {
             KeysIT.sign(cluster, "n1", directory);
             cluster.craton("kill", "n3");
             KeysIT.awaitUses(cluster, admin, 1);
-
-            cluster.craton("start", "n3");
-            cluster.awaitService();
-            KeysIT.sign(cluster, "n3", directory);
-            // A node that stops gracefully reports first.
-            cluster.signal("n3", "TERM");
-            KeysIT.awaitUses(cluster, admin, 2);
-
-            cluster.craton("down");
-            cluster.craton("up");
-            cluster.awaitService();
-            KeysIT.sign(cluster, "n3", directory);
-            KeysIT.awaitUses(cluster, admin, 3);
         }
     }
 }

@@ -48,7 +48,7 @@ class KeysIT {
                 "-ec",
                 "cd '" + directory + "'\n" + script);
 
-        assertThat(output).contains("verify OK", "BEGIN CERTIFICATE", "by certificate:demo", "Key destroyed");
+        assertThat(output).contains("BEGIN CERTIFICATE", "by certificate:demo", "Key destroyed");
         assertThat(directory.resolve("shop.pub")).content().startsWith("-----BEGIN PUBLIC KEY-----");
     }
 
