@@ -41,9 +41,10 @@ public final class AnchorCheck {
         Anchor current = anchor.get();
         if (current.last() == sequence) {
             boolean all = records.size() == current.last() - current.first() + 1;
-            if (all && !(records.root().equals(current.root()) && hash.equals(current.head()))) {
+            // If the files begin within this anchor, its head still protects them, through the hash chain.
+            if (!hash.equals(current.head()) || (all && !records.root().equals(current.root()))) {
                 report(current.first(), current.last(), "different from what the node anchored at " + current.time());
-            } else if (all) {
+            } else {
                 anchored = current.last();
             }
             next();

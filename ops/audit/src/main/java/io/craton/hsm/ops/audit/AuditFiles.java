@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -166,7 +168,36 @@ public final class AuditFiles {
 
     /** Reads the segments that exist now, from old to new. */
     public OldestFirst oldestFirst() throws IOException {
-        return new OldestFirst(parts(), last());
+        return new OldestFirst(parts(), last(), true);
+    }
+
+    /** Like {@link #oldestFirst}, but skips no segment because of its time, which may be forged. */
+    public OldestFirst everySegment() throws IOException {
+        return new OldestFirst(parts(), last(), false);
+    }
+
+    /**
+     * The files that a search and a {@link Verification} would treat differently. A search goes by their names and
+     * places, and a verification by their content.
+     */
+    public List<Path> misplaced(String node) throws IOException {
+        List<Path> searched = SegmentFiles.log(directory);
+        Set<Path> misplaced = new TreeSet<>(searched);
+        if (!searched.isEmpty() && Files.size(searched.getLast()) == 0) {
+            misplaced.remove(searched.getLast());
+        }
+        LogFiles.of(List.of(directory))
+                .nodes()
+                .forEach((writer, parts) -> parts.forEach(part -> {
+                    if (writer.equals(node)
+                            && searched.contains(part.file())
+                            && SegmentFiles.first(part.file()) == part.begin().sequence()) {
+                        misplaced.remove(part.file());
+                    } else {
+                        misplaced.add(part.file());
+                    }
+                }));
+        return List.copyOf(misplaced);
     }
 
     /** The oldest record that has not been deleted. */
@@ -199,7 +230,7 @@ public final class AuditFiles {
             return Optional.empty();
         }
         try (FileChannel channel = FileChannel.open(directory.resolve(name))) {
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.clamp(entry.get().bytes() - offset, 0, maxBytes));
+            ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(entry.get().bytes() - offset, 0, maxBytes));
             while (bytes.hasRemaining() && channel.read(bytes, offset + bytes.position()) >= 0) {
                 // A read may return fewer bytes than requested.
             }

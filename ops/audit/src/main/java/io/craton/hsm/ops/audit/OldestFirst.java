@@ -29,9 +29,11 @@ public final class OldestFirst {
 
     private final List<Part> parts;
     private final long last;
+    private final boolean skipsByTime;
 
     /** @param last the number of the last record, if it is known; only for the estimate */
-    OldestFirst(List<Part> parts, long last) {
+    OldestFirst(List<Part> parts, long last, boolean skipsByTime) {
+        this.skipsByTime = skipsByTime;
         this.parts = parts;
         this.last = last;
     }
@@ -43,8 +45,8 @@ public final class OldestFirst {
      */
     public Position read(Instant since, Instant until, long from, Duration budget, Predicate<RecordLine> visitor)
             throws IOException {
-        int end = Part.countBefore(parts, until.plus(DISORDER));
-        int index = from == START
+        int end = skipsByTime ? Part.countBefore(parts, until.plus(DISORDER)) : parts.size();
+        int index = from == START && skipsByTime
                 ? Math.max(0, Part.countBefore(parts, since.minus(DISORDER)) - 1)
                 : (int) Math.max(
                         0, parts.stream().filter(it -> it.first() <= from).count() - 1);

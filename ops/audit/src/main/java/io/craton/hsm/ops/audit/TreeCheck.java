@@ -46,7 +46,7 @@ final class TreeCheck {
     /** Checks all copies. */
     void check(List<Path> files) throws IOException {
         for (Path file : files) {
-            begin(file);
+            noteBorders(file);
         }
         for (Path file : files) {
             follow(file, heads(file));
@@ -69,16 +69,29 @@ final class TreeCheck {
         return copies.stream().mapToLong(Copy::end).max().orElse(0);
     }
 
-    private void begin(Path file) throws IOException {
+    /** Notes what the other files must agree with, before any of them is followed. */
+    private void noteBorders(Path file) throws IOException {
+        CompactRange range = CompactRange.EMPTY;
+        long begin = 0;
         try (Lines lines = Lines.of(file)) {
-            lines.next().map(TreeLine::parse).ifPresent(line -> {
-                if (line instanceof TreeLine.Begin(CompactRange before)) {
-                    agree(before.size(), before.root());
+            for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
+                TreeLine next = TreeLine.parse(line.get());
+                range = next.after(range);
+                if (next instanceof TreeLine.Begin) {
+                    begin = range.size();
+                    agree(begin, range.root());
                 }
-            });
+            }
         } catch (CorruptRecordException e) {
-            report(0, 0, file + ": " + e.getMessage());
+            report(range.size(), range.size(), file + ": " + e.getMessage());
         }
+        agree(range.size(), range.root());
+        for (Checkpoint.Signed head : heads(file).values()) {
+            if (head.checkpoint().size() < begin || head.checkpoint().size() > range.size()) {
+                agree(head.checkpoint().size(), head.checkpoint().root());
+            }
+        }
+        copies.add(new Copy(file, begin, range.size()));
     }
 
     private void agree(long size, Octets root) {
@@ -99,7 +112,7 @@ final class TreeCheck {
                 }
             }
         } catch (CorruptRecordException e) {
-            // Reported later, by follow().
+            // Reported by noteBorders().
             return heads;
         }
         return heads;
@@ -107,7 +120,6 @@ final class TreeCheck {
 
     private void follow(Path file, Map<Long, Checkpoint.Signed> heads) throws IOException {
         CompactRange range = CompactRange.EMPTY;
-        long begin = 0;
         try (Lines lines = Lines.of(file)) {
             for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
                 TreeLine next = TreeLine.parse(line.get());
@@ -115,17 +127,13 @@ final class TreeCheck {
                     signed(anchor, range.size());
                 }
                 range = next.after(range);
-                if (next instanceof TreeLine.Begin) {
-                    begin = range.size();
-                }
                 reached(range, heads);
             }
-        } catch (CorruptRecordException e) {
-            report(range.size(), range.size(), file + ": " + e.getMessage());
+        } catch (CorruptRecordException _) {
+            // Already reported by noteBorders().
         }
-        agree(range.size(), range.root());
-        copies.add(new Copy(file, begin, range.size()));
-        heads.values().forEach(this::keep);
+        // The anchors of these checkpoints are in other files, which are compared with them as borders.
+        heads.values().forEach(this::accept);
     }
 
     private void reached(CompactRange range, Map<Long, Checkpoint.Signed> heads) {
@@ -138,8 +146,18 @@ final class TreeCheck {
         }
         if (!head.checkpoint().root().equals(range.root())) {
             report(0, range.size() - 1, "the tree does not match the signed checkpoint of this size");
-        } else if (!keys.isEmpty() && head.signers(keys).size() <= keys.size() / 2) {
-            report(0, range.size() - 1, "signed by only " + head.signers(keys).size() + " of " + keys.size() + " keys");
+            keep(head);
+        } else {
+            accept(head);
+        }
+    }
+
+    private void accept(Checkpoint.Signed head) {
+        if (!keys.isEmpty() && head.signers(keys).size() <= keys.size() / 2) {
+            report(
+                    0,
+                    head.checkpoint().size() - 1,
+                    "signed by only " + head.signers(keys).size() + " of " + keys.size() + " keys");
         }
         keep(head);
     }

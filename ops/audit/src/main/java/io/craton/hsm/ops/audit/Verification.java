@@ -11,6 +11,7 @@ import io.craton.hsm.core.codec.CorruptRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,7 @@ public final class Verification {
      * @param anchored the sequence number of the last record that matches an anchor; later records are protected only
      *     by the hash chain
      * @param signed the node's last anchor that the latest checkpoint covers
+     * @param omittedUntil the latest time at which the node anchored a record before {@code first}
      */
     public record Log(
             String node,
@@ -40,7 +42,8 @@ public final class Verification {
             long records,
             Optional<Octets> head,
             long anchored,
-            Optional<Anchor> signed) {}
+            Optional<Anchor> signed,
+            Instant omittedUntil) {}
 
     /**
      * @param findings at most {@link #MAX_LISTED}
@@ -63,6 +66,8 @@ public final class Verification {
 
     /** Of the log that is being checked. */
     private Optional<Anchor> signed = Optional.empty();
+
+    private Instant omittedUntil = Instant.MIN;
 
     /**
      * @param keys the nodes' public keys, a majority of which must have signed each checkpoint; if empty, signatures
@@ -89,14 +94,16 @@ public final class Verification {
     private Log check(String node, List<LogFiles.Part> parts, TreeCheck tree) throws IOException {
         try (TreeCheck.Leaves leaves = tree.leaves()) {
             signed = Optional.empty();
+            omittedUntil = Instant.MIN;
+            long first = parts.getFirst().begin().sequence();
             long size = tree.latest().map(head -> head.checkpoint().size()).orElse(0L);
-            return check(node, parts, new AnchorCheck(node, () -> next(leaves, node, size), this::add));
+            return check(node, parts, new AnchorCheck(node, () -> next(leaves, node, size, first), this::add));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private Optional<Anchor> next(TreeCheck.Leaves leaves, String node, long signedSize) {
+    private Optional<Anchor> next(TreeCheck.Leaves leaves, String node, long signedSize, long first) {
         try {
             Optional<TreeCheck.Leaf> leaf = leaves.next();
             while (leaf.isPresent() && !leaf.get().isOf(node)) {
@@ -105,7 +112,10 @@ public final class Verification {
             if (leaf.isPresent() && leaf.get().index() < signedSize) {
                 signed = Optional.of(leaf.get().signed().anchor());
             }
-            return leaf.map(it -> it.signed().anchor());
+            Optional<Anchor> anchor = leaf.map(it -> it.signed().anchor());
+            anchor.filter(it -> it.first() < first && it.time().isAfter(omittedUntil))
+                    .ifPresent(it -> omittedUntil = it.time());
+            return anchor;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (CorruptRecordException e) {
@@ -131,7 +141,15 @@ public final class Verification {
             }
         }
         check.end();
-        return new Log(node, check.first(), check.last(), check.records(), check.head(), anchors.anchored(), signed);
+        return new Log(
+                node,
+                check.first(),
+                check.last(),
+                check.records(),
+                check.head(),
+                anchors.anchored(),
+                signed,
+                omittedUntil);
     }
 
     private void add(Finding finding) {

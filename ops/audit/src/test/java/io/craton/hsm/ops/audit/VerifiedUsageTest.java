@@ -5,20 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.Anchor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.ops.audit.query.CopiedLogs;
 import io.craton.hsm.ops.audit.query.KeyQuery;
 import io.craton.hsm.ops.audit.query.UseCount;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks a key usage report against the signed tree. */
 class VerifiedUsageTest {
@@ -70,6 +78,131 @@ class VerifiedUsageTest {
         Path segment = SegmentFiles.log(cluster.directory("n2")).getFirst();
         Files.writeString(segment, Files.readString(segment).replace("release", "harmless"));
         assertThat(check().findings()).isNotEmpty().allMatch(finding -> finding.contains("n2"));
+    }
+
+    private List<String> objections() throws IOException {
+        CopiedLogs.Checked checked = check();
+        return Stream.concat(checked.findings().stream(), checked.unsigned().stream())
+                .toList();
+    }
+
+    private Path segment(String node) throws IOException {
+        return SegmentFiles.log(cluster.directory(node)).getFirst();
+    }
+
+    private Path segment(String node, long first) {
+        return cluster.directory(node).resolve("%018d.jsonl".formatted(first));
+    }
+
+    @Test
+    void detectsRecordsUnderAFileNameThatIsNotCounted() throws IOException {
+        Files.move(segment("n2"), cluster.directory("n2").resolve("1.jsonl"));
+
+        assertThat(objections()).isNotEmpty();
+    }
+
+    @Test
+    void detectsAnEmptyFileThatHidesWhereALogBegins() throws IOException {
+        Files.createFile(segment("n2", 0));
+
+        assertThat(objections()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void detectsALogThatWasReplacedByOneOldRecord(int afterLastAnchor) throws Exception {
+        sign("n2");
+        sign("n2");
+        cluster.run(8);
+        String last = Files.readAllLines(segment("n2")).getLast();
+        long sequence = cluster.node("n2").log().head().sequence();
+        Files.delete(segment("n2"));
+        Files.writeString(
+                segment("n2", sequence + afterLastAnchor),
+                last.replace("\"sequence\":" + sequence, "\"sequence\":" + (sequence + afterLastAnchor))
+                                .replace("2026-", "2020-")
+                        + "\n");
+
+        assertThat(objections()).isNotEmpty();
+    }
+
+    @Test
+    void aBackdatedRecordDoesNotHideTheRecordsBeforeIt() throws Exception {
+        Instant past = start.minus(Duration.ofDays(1));
+        assertThat(cluster.node("n2")
+                        .log()
+                        .write(new AuditEntry(past, Actor.Itself.NODE, Act.of("Old"), AuditEntry.SUCCESS, "")))
+                .isTrue();
+        long backdated = cluster.node("n2").log().head().sequence();
+        cluster.run(8);
+        List<String> lines = Files.readAllLines(segment("n2"));
+        Files.write(segment("n2"), lines.subList(0, (int) backdated - 1));
+        Files.write(segment("n2", backdated), lines.subList((int) backdated - 1, lines.size()));
+
+        assertThat(objections()).isEmpty();
+        assertThat(check().report().uses()).extracting(UseCount::succeeded).containsExactly(2L);
+
+        Files.delete(segment("n2"));
+        assertThat(objections()).isNotEmpty();
+    }
+
+    @Test
+    void acceptsACopyWithoutTheRecordsFromBeforeThePeriod() throws Exception {
+        cluster.write("n2", "First");
+        cluster.write("n2", "Second");
+        long second = cluster.node("n2").log().head().sequence();
+        cluster.run(8);
+        cluster.pass(Duration.ofHours(1));
+        start = cluster.now();
+        List.of("n1", "n2", "n3").forEach(this::sign);
+        cluster.run(8);
+        List<String> lines = Files.readAllLines(segment("n2"));
+        Files.delete(segment("n2"));
+        Files.write(segment("n2", second), lines.subList((int) second - 1, lines.size()));
+
+        assertThat(objections()).isEmpty();
+    }
+
+    @Test
+    void detectsALongerTreeThatIsNotTheSignedOne() throws IOException {
+        List<String> lines =
+                Files.readAllLines(SegmentFiles.tree(cluster.directory("n1")).getFirst());
+        List<String> anchors = lines.stream()
+                .filter(line -> Anchor.isAnchor(line.getBytes(StandardCharsets.UTF_8)))
+                .toList();
+        List<String> other = new ArrayList<>(List.of(lines.getFirst()));
+        other.addAll(anchors.reversed());
+        other.add(anchors.getFirst());
+        Files.write(cluster.directory("n1").resolve("a-tree"), other);
+
+        assertThat(objections()).anyMatch(it -> it.contains("two copies differ"));
+    }
+
+    @Test
+    void checksTheSignaturesOfACheckpointThatIsInAnotherFileThanItsAnchors() throws Exception {
+        Path directory = Files.createDirectory(cluster.directory("split"));
+        List<String> lines =
+                Files.readAllLines(SegmentFiles.tree(cluster.directory("n1")).getFirst());
+        Predicate<String> isAnchor = line -> Anchor.isAnchor(line.getBytes(StandardCharsets.UTF_8));
+        Files.write(
+                directory.resolve("anchors"),
+                Stream.concat(Stream.of(lines.getFirst()), lines.stream().filter(isAnchor))
+                        .toList());
+        Files.write(
+                directory.resolve("checkpoints"),
+                lines.stream().filter(isAnchor.negate()).toList());
+        List<NoteKey> moreKeys = new ArrayList<>(cluster.keys());
+        for (String node : List.of("n4", "n5", "n6")) {
+            moreKeys.add(NodeKeyFile.open(cluster.directory(node + ".key"), "craton-hsm/demo", node)
+                    .key());
+        }
+
+        assertThat(new Verification(cluster.keys(), _ -> {})
+                        .check(List.of(directory))
+                        .findings())
+                .isEmpty();
+        assertThat(new Verification(moreKeys, _ -> {}).check(List.of(directory)).findings())
+                .anyMatch(it -> it.toString().contains("signed by only"));
     }
 
     @Test

@@ -51,7 +51,7 @@ public final class CopiedLogs implements NodeLogs {
     @Override
     public <A> CompletableFuture<A> ask(String node, LogQuestion<A> question) {
         return copies.getOrDefault(node, Optional.empty())
-                .map(copy -> new LocalLog(AuditFiles.at(copy.directory()), new ProcessNames(), copy.keyUses()))
+                .map(copy -> LocalLog.ofCopy(AuditFiles.at(copy.directory()), copy.keyUses()))
                 .map(log -> CompletableFuture.supplyAsync(() -> log.answer(question), Runnable::run))
                 .orElseGet(() -> CompletableFuture.failedFuture(new TimeoutException()));
     }
@@ -68,6 +68,7 @@ public final class CopiedLogs implements NodeLogs {
         List<String> findings = new ArrayList<>();
         result.findings().forEach(finding -> findings.add(finding.toString()));
         result.others().forEach(file -> findings.add(file + ": not an audit log"));
+        findings.addAll(misplaced());
         KeyUsageSearch search = new KeyUsageSearch(this, query);
         KeyUsageSearch.Report report = search.step();
         while (!report.isFinished()) {
@@ -78,6 +79,7 @@ public final class CopiedLogs implements NodeLogs {
         for (LogCoverage node : report.nodes()) {
             if (node.answered()) {
                 unsigned(node.node(), result, report, now).ifPresent(unsigned::add);
+                omitted(node, result, query).ifPresent(findings::add);
             }
         }
         return new Checked(
@@ -88,13 +90,37 @@ public final class CopiedLogs implements NodeLogs {
                 unsigned);
     }
 
+    private List<String> misplaced() throws IOException {
+        List<String> findings = new ArrayList<>();
+        for (var copy : copies.entrySet()) {
+            if (copy.getValue().isPresent()) {
+                AuditFiles.at(copy.getValue().get().directory())
+                        .misplaced(copy.getKey())
+                        .forEach(file ->
+                                findings.add(file + ": the name and place of this file do not match its records"));
+            }
+        }
+        return findings;
+    }
+
+    /** A backdated record could make a copy seem to begin before the period. The older anchors show if it does. */
+    private static Optional<String> omitted(LogCoverage node, Verification.Result result, KeyQuery query) {
+        return result.logs().stream()
+                .filter(log -> log.node().equals(node.node())
+                        && node.gaps().isEmpty()
+                        && !log.omittedUntil().isBefore(query.since()))
+                .findFirst()
+                .map(log -> "The copy lacks the records of " + log.node() + " before " + log.first()
+                        + ", which were anchored as late as " + log.omittedUntil() + ". Start the period earlier.");
+    }
+
     /** Without these checks, a node could add records after an old checkpoint, or cut its log and the tree there. */
     private static Optional<String> unsigned(
             String node, Verification.Result result, KeyUsageSearch.Report report, Instant now) {
         Optional<Verification.Log> log =
                 result.logs().stream().filter(it -> it.node().equals(node)).findFirst();
         Optional<Anchor> signed = log.flatMap(Verification.Log::signed);
-        if (log.isEmpty() || signed.isEmpty()) {
+        if (log.isEmpty() || signed.isEmpty() || signed.get().last() < log.get().first()) {
             return Optional.of("The signed audit tree covers no record of " + node + ".");
         }
         long covered = Math.min(log.get().anchored(), signed.get().last());

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.ops.audit.AuditFiles;
+import io.craton.hsm.ops.audit.OldestFirst;
 import io.craton.hsm.ops.audit.format.AuditRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,15 +22,22 @@ import java.util.TreeMap;
  *
  * @param keyUses whether the node records uses of keys now
  * @param step how long one step of counting may read
+ * @param trusted whether segments may be skipped because of the time of their first record
  */
-public record LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses, Duration step) {
+public record LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses, Duration step, boolean trusted) {
     /** Large messages delay the leases, which share their connection. */
     static final int MAX_PAYLOAD_BYTES = 256 * 1024;
 
     static final int MAX_RECORDS = 1_000;
+    private static final Duration STEP = Duration.ofSeconds(2);
 
     public LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses) {
-        this(files, processes, keyUses, Duration.ofSeconds(2));
+        this(files, processes, keyUses, STEP, true);
+    }
+
+    /** A copy of a log that a node may have forged. */
+    static LocalLog ofCopy(AuditFiles files, boolean keyUses) {
+        return new LocalLog(files, new ProcessNames(), keyUses, STEP, false);
     }
 
     /** @throws UncheckedIOException if the log cannot be read */
@@ -37,8 +45,8 @@ public record LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses
         try {
             Object answer = switch (question) {
                 case LogQuestion.Records it -> records(it);
-                case LogQuestion.Keys it -> new KeyFinder(it).in(files.oldestFirst(), step, extent());
-                case LogQuestion.Uses it -> new UseCounter(it).in(files.oldestFirst(), step);
+                case LogQuestion.Keys it -> new KeyFinder(it).in(reader(), step, extent());
+                case LogQuestion.Uses it -> new UseCounter(it).in(reader(), step);
                 case LogQuestion.Names it -> names(it.processes());
                 case LogQuestion.Files _ -> new LogQuestion.FoundFiles(files.list(), keyUses);
                 case LogQuestion.Part it ->
@@ -50,6 +58,10 @@ public record LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses
         } catch (IOException e) {
             throw new UncheckedIOException("its log cannot be read (" + e.getMessage() + ")", e);
         }
+    }
+
+    private OldestFirst reader() throws IOException {
+        return trusted ? files.oldestFirst() : files.everySegment();
     }
 
     private LogQuestion.Extent extent() throws IOException {

@@ -105,7 +105,11 @@ final class WrittenLogs implements NodeLogs {
             throw new UncheckedIOException(e);
         }
         LocalLog local = new LocalLog(
-                AuditFiles.at(home.resolve(node)), new ProcessNames(), !withoutKeyUses.contains(node), Duration.ZERO);
+                AuditFiles.at(home.resolve(node)),
+                new ProcessNames(),
+                !withoutKeyUses.contains(node),
+                Duration.ZERO,
+                true);
         Octets answer = QuestionCodec.encode(
                 local.answer(QuestionCodec.decodeQuestion(QuestionCodec.encodeQuestion(question))));
         assertThat(answer.length()).isLessThan(WireLimits.MAX_MESSAGE_BYTES);
