@@ -37,8 +37,12 @@ public record CertificateRegistry(
                 .findFirst();
     }
 
-    /** Whether a certificate of a CA with this common name is revoked. */
-    boolean isRevoked(String name, X509Certificate certificate) {
+    /** Whether the certificate, which has this common name, is revoked. */
+    public boolean isRevoked(String name, X509Certificate certificate) {
+        return find(certificate).map(EnrolledCertificate::revoked).orElseGet(() -> isCovered(name, certificate));
+    }
+
+    private boolean isCovered(String name, X509Certificate certificate) {
         String serial = certificate.getSerialNumber().toString(16);
         long notBefore = certificate.getNotBefore().getTime();
         return revocations.stream().anyMatch(revocation -> revocation.covers(name, serial, notBefore));

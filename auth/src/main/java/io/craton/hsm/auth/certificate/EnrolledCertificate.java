@@ -76,6 +76,11 @@ public record EnrolledCertificate(
         return new OperatorId(OperatorId.CERTIFICATE, name);
     }
 
+    /** The groups that stand for organisational units. */
+    public List<String> units() {
+        return groups.stream().filter(group -> group.startsWith("ou=")).toList();
+    }
+
     public Identity identity() {
         return Identity.of(holder(), Set.copyOf(groups));
     }

@@ -3,6 +3,9 @@ package io.craton.hsm.auth.settings;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import java.util.Comparator;
+import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
 
 /**
  * A group or a single operator to which roles are assigned.
@@ -50,11 +53,32 @@ public record Assignee(String provider, Kind kind, String name) implements Compa
 
     /** Whether the roles of this assignee are, or may be, roles of {@code operator}. */
     public boolean mayInclude(Operator operator) {
-        return switch (kind) {
-            case OPERATOR -> operator.id().isSamePerson(new OperatorId(provider, name));
-            case GROUP ->
-                provider.equals(operator.id().provider()) && operator.groups().mayInclude(name);
-        };
+        return names(operator.id())
+                || (kind == Kind.GROUP
+                        && provider.equals(operator.id().provider())
+                        && operator.groups().mayInclude(name));
+    }
+
+    /** Whether this is the person's name, or the subject of a certificate with that name. */
+    public boolean names(OperatorId person) {
+        return (kind == Kind.OPERATOR ? Stream.of(name) : commonNames())
+                .flatMap(it -> OperatorId.of(provider, it).stream())
+                .anyMatch(person::isSamePerson);
+    }
+
+    private Stream<String> commonNames() {
+        if (!provider.equals(OperatorId.CERTIFICATE) || !name.startsWith(SUBJECT)) {
+            return Stream.empty();
+        }
+        try {
+            return new LdapName(name.substring(SUBJECT.length()))
+                    .getRdns().stream()
+                            .filter(rdn -> rdn.getType().equalsIgnoreCase("CN"))
+                            .map(rdn -> String.valueOf(rdn.getValue()));
+        } catch (InvalidNameException | IllegalArgumentException e) {
+            // No certificate has such a subject.
+            return Stream.empty();
+        }
     }
 
     boolean isOnePerson() {

@@ -60,7 +60,7 @@ final class ApprovalGate {
 
     private RouteResult<Operator> confirmed(Route<?, ?> route, ApiCall<?> call) {
         return SettingsRoutes.confirmed(
-                node, call.caller(), route.operation().permission().orElseThrow());
+                node, call, route.operation().permission().orElseThrow());
     }
 
     private int needed(Route<?, ?> route, ApiCall<?> call) {

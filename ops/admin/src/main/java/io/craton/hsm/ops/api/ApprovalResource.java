@@ -5,7 +5,6 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalDecision;
 import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest;
-import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.ops.api.Route.Nothing;
@@ -64,10 +63,9 @@ final class ApprovalResource {
     }
 
     private boolean concerns(StoredRequest stored, Operator approver) {
-        OperatorSettings settings = node.operatorSettings()
-                .map(service -> service.current().settings())
-                .orElse(OperatorSettings.BLANK);
-        return SeparationOfDuties.concerns(settings, stored.request(), approver);
+        CertificateDuties duties =
+                node.operatorSettings().map(CertificateDuties::of).orElse(CertificateDuties.BLANK);
+        return SeparationOfDuties.concerns(duties, stored.request(), approver);
     }
 
     private RouteResult<Approvals> list(ApiCall<Nothing> call) {

@@ -11,13 +11,18 @@ import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Keeps operators from gaining permissions or a second vote through a certificate. The cluster cannot tell who holds
  * its private key, so these rules assume that the operator who enrols it does.
  */
 record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
+    static final CertificateDuties BLANK =
+            new CertificateDuties(new AccessRules(OperatorSettings.BLANK), CertificateRegistry.BLANK);
+
     static CertificateDuties of(OperatorSettingsService service) {
         return new CertificateDuties(service.current(), service.certificates().current());
     }
@@ -26,13 +31,45 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
         return rules.mapping(OperatorId.CERTIFICATE).rolesOf(certificate.identity());
     }
 
-    /** Whether the caller signed in with a certificate for this name, and gains neither a role nor a group. */
-    boolean isRenewal(EnrolledCertificate certificate, Operator caller) {
-        return caller.id().equals(certificate.holder())
-                && caller.roles().containsAll(rolesOf(certificate))
-                && certificate.groups().stream()
-                        .filter(group -> group.startsWith("ou="))
-                        .allMatch(caller.groups()::mayInclude);
+    /** Whether the certificate that the caller signed in with has been revoked since. */
+    static boolean isRevoked(CertificateRegistry registry, ApiCall<?> call) {
+        OperatorId caller = call.caller().id();
+        return caller.provider().equals(OperatorId.CERTIFICATE)
+                && !call.chain().isEmpty()
+                && registry.isRevoked(caller.name(), call.chain().getFirst());
+    }
+
+    static <R> RouteResult<R> revoked() {
+        return RouteResult.refused(ProblemKind.NOT_ALLOWED, "Your certificate has been revoked.");
+    }
+
+    /**
+     * Whether the caller signed in with an enrolled certificate that has the same name and units, and gains no role. With
+     * fewer units, they could grant roles to the others. The holder of a CA's certificate would escape its revocation list.
+     */
+    boolean isRenewal(EnrolledCertificate certificate, ApiCall<?> call) {
+        return call.caller().id().equals(certificate.holder())
+                && call.caller().roles().containsAll(rolesOf(certificate))
+                && call.chain().stream()
+                        .findFirst()
+                        .flatMap(registry::find)
+                        .filter(current -> current.units().equals(certificate.units()))
+                        .isPresent();
+    }
+
+    /** Whether the roles of the assignee are, or may be, roles of the operator or of a certificate with their name. */
+    boolean mayReach(Assignee assignee, Operator operator) {
+        return assignee.mayInclude(operator)
+                || holders(assignee).anyMatch(it -> it.holder().isSamePerson(operator.id()));
+    }
+
+    private Stream<EnrolledCertificate> holders(Assignee assignee) {
+        return registry.enrolled().stream()
+                .filter(it ->
+                        assignee.provider().equals(OperatorId.CERTIFICATE) && it.isValid(System.currentTimeMillis()))
+                .filter(it -> assignee.kind() == Assignee.Kind.GROUP
+                        ? it.groups().contains(assignee.name())
+                        : it.name().equals(assignee.name()));
     }
 
     /**
@@ -41,34 +78,33 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
      *
      * @param hasSignedIn whether the cluster knows sign-ins or a second factor under the certificate's name
      */
-    int neededToEnrol(EnrolledCertificate certificate, Operator caller, boolean hasSignedIn) {
-        if (isRenewal(certificate, caller)) {
+    int neededToEnrol(EnrolledCertificate certificate, ApiCall<?> call, boolean hasSignedIn) {
+        if (isRenewal(certificate, call)) {
             return 0;
         }
-        boolean isSensitive = hasSignedIn || isKnown(certificate.holder()) || isGain(rolesOf(certificate), caller);
+        boolean isSensitive =
+                hasSignedIn || isKnown(certificate.holder()) || isGain(rolesOf(certificate), call.caller());
         return Math.max(rules.settings().mostApprovers(), isSensitive ? 1 : 0);
     }
 
-    /** The approvals that granting roles needs, if they would go to a certificate that the caller has enrolled. */
+    /** The approvals that granting roles needs, if they would go to a certificate that the caller has, or has enrolled. */
     int neededToGrant(RoleResource.Assignment grant, Operator caller) {
-        boolean reachesOwn = grant.provider().equals(OperatorId.CERTIFICATE)
-                && registry.enrolled().stream()
-                        .filter(it -> it.isValid(System.currentTimeMillis())
-                                && it.createdBy().isSamePerson(caller.id()))
-                        .anyMatch(it -> it.name().equals(grant.name())
-                                || (grant.group() != null && it.groups().contains(group(grant.group()))));
+        boolean reachesOwn = assignee(grant).stream()
+                .flatMap(this::holders)
+                .anyMatch(it ->
+                        it.createdBy().isSamePerson(caller.id()) || it.holder().isSamePerson(caller.id()));
         Collection<Role> roles = grant.roles().stream()
                 .flatMap(label -> Role.withLabel(String.valueOf(label)).stream())
                 .toList();
-        return reachesOwn && isGain(roles, caller) ? 1 : 0;
+        return reachesOwn ? Math.max(rules.settings().mostApprovers(), isGain(roles, caller) ? 1 : 0) : 0;
     }
 
-    /** The spelling under which a grant would be stored. */
-    private String group(String given) {
+    /** Empty if the grant is invalid, and will be refused. */
+    private Optional<Assignee> assignee(RoleResource.Assignment grant) {
         try {
-            return rules.settings().group(OperatorId.CERTIFICATE, given).name();
+            return Optional.of(grant.assignee(rules.settings()));
         } catch (IllegalArgumentException e) {
-            return given;
+            return Optional.empty();
         }
     }
 
@@ -84,8 +120,6 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
         OperatorSettings settings = rules.settings();
         return registry.enrolled().stream().anyMatch(it -> it.holder().isSamePerson(holder))
                 || registry.revocations().stream().anyMatch(it -> it.isOf(holder.name()))
-                || settings.roles().keySet().stream()
-                        .filter(it -> it.kind() == Assignee.Kind.OPERATOR)
-                        .anyMatch(it -> new OperatorId(it.provider(), it.name()).isSamePerson(holder));
+                || settings.roles().keySet().stream().anyMatch(it -> it.names(holder));
     }
 }

@@ -106,7 +106,7 @@ final class OperatorCertificateResource {
             OperatorRegister.Entry entry = signIn.register().find(certificate.holder());
             return RouteResult.of(entry.secondFactor() || !entry.sessions().isEmpty());
         });
-        return duties.neededToEnrol(certificate, call.caller(), !known.equals(RouteResult.of(false)));
+        return duties.neededToEnrol(certificate, call, !known.equals(RouteResult.of(false)));
     }
 
     private interface Work<R> {
@@ -146,7 +146,7 @@ final class OperatorCertificateResource {
                 it.name(),
                 it.serial(),
                 it.fingerprint().toHex(),
-                it.groups().stream().filter(group -> group.startsWith("ou=")).toList(),
+                it.units(),
                 SettingsRoutes.labels(duties.rolesOf(it)),
                 it.revoked() ? "revoked" : unrevoked,
                 OperatorEntry.time(it.notAfterMillis()),
@@ -181,14 +181,18 @@ final class OperatorCertificateResource {
     private static RouteResult<EnrolledCertificate> check(
             CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
         return parse(call.request(), call).then(certificate -> {
+            // Checked again with the registry that is changed, so that no enrolment follows the caller's revocation.
+            if (CertificateDuties.isRevoked(duties.registry(), call)) {
+                return CertificateDuties.revoked();
+            }
             OperatorId holder = certificate.holder();
             if (holder.isSamePerson(BreakGlass.ID)) {
                 return RouteResult.refused(ProblemKind.NOT_ALLOWED, "This name is reserved.");
             }
-            if (holder.isSamePerson(call.caller().id()) && !duties.isRenewal(certificate, call.caller())) {
+            if (holder.isSamePerson(call.caller().id()) && !duties.isRenewal(certificate, call)) {
                 return RouteResult.refused(
                         ProblemKind.NOT_ALLOWED,
-                        "Under your own name, you can only renew the certificate that you signed in with, without further groups. Ask another security officer.");
+                        "Under your own name, you can only renew the enrolled certificate that you signed in with, with the same groups. Ask another security officer.");
             }
             if (duties.rolesOf(certificate).isEmpty()) {
                 return RouteResult.refused(

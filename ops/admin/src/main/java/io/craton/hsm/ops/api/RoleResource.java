@@ -35,6 +35,17 @@ final class RoleResource {
                     isGroup ? null : assignee.name(),
                     SettingsRoutes.labels(roles));
         }
+
+        /** @throws IllegalArgumentException if there is no valid group or name */
+        Assignee assignee(OperatorSettings now) {
+            if (group != null && name == null) {
+                return now.group(provider, group);
+            }
+            if (name != null && group == null) {
+                return new Assignee(provider, Assignee.Kind.OPERATOR, name);
+            }
+            throw new IllegalArgumentException("specify either a group or the name of an operator");
+        }
     }
 
     /** @param operations the IDs of the operations that need the permission */
@@ -122,13 +133,7 @@ final class RoleResource {
         if (!now.hasProvider(request.provider())) {
             throw new RefusedException(ProblemKind.NOT_FOUND, "There is no such provider, or its roles are fixed.");
         }
-        if (request.group() != null && request.name() == null) {
-            return now.group(request.provider(), request.group());
-        }
-        if (request.name() != null && request.group() == null) {
-            return new Assignee(request.provider(), Assignee.Kind.OPERATOR, request.name());
-        }
-        throw new IllegalArgumentException("specify either a group or the name of an operator");
+        return request.assignee(now);
     }
 
     private static String words(Assignee assignee) {

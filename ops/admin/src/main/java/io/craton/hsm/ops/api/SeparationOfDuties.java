@@ -14,6 +14,8 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +35,19 @@ final class SeparationOfDuties {
             AdminOperation.SIGN_IN_POLICY_SET,
             AdminOperation.APPROVAL_RULE_SET);
 
+    /** For each operation, the others whose effect it can have. Their rules apply to it too. */
+    private static final Map<AdminOperation, List<AdminOperation>> SAME_EFFECT = Map.of(
+            AdminOperation.TOKEN_CREATE, List.of(AdminOperation.TOKEN_INIT),
+            AdminOperation.TOKEN_INIT, List.of(AdminOperation.TOKEN_CREATE, AdminOperation.TOKEN_DESTROY),
+            AdminOperation.TOKEN_FORCE_INIT, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_DESTROY),
+            AdminOperation.TOKEN_DESTROY, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT),
+            AdminOperation.KEY_IMPORT, List.of(AdminOperation.KEY_GENERATE),
+            AdminOperation.PROVIDER_REMOVE, List.of(AdminOperation.ROLE_REVOKE));
+
     private SeparationOfDuties() {}
 
     /**
-     * The number of approvals that a call needs. A change that could create approvers, or that changes a rule, needs as
+     * The number of approvals that a call needs. A change that could create approvers or a second identity, or that changes a rule, needs as
      * many as the rules that it could be used to avoid.
      */
     static int needed(NodeAccess node, OperatorSettingsService service, AdminOperation operation, ApiCall<?> call) {
@@ -52,32 +63,31 @@ final class SeparationOfDuties {
                         CertificateDuties.of(service).neededToGrant(it, call.caller()));
             case OperatorCertificateResource.CertificateEnrolment it ->
                 OperatorCertificateResource.neededToEnrol(node, CertificateDuties.of(service), it, call);
-            case TokenResource.CreateRequest _ -> settings.approvers(AdminOperation.TOKEN_INIT);
-            case TokenResource.ForceInitRequest _ ->
-                Math.max(
-                        1,
-                        Math.max(
-                                settings.approvers(AdminOperation.TOKEN_INIT),
-                                settings.approvers(AdminOperation.TOKEN_DESTROY)));
-            case ProviderSettings it -> hasApprovers(settings, it.provider()) ? settings.mostApprovers() : 0;
+            case TokenResource.ForceInitRequest _ -> 1;
+            // A new credential gets all grants of the application.
+            case RegistryResource.ApplicationChange it
+            when it.addCredentials() != null && !it.addCredentials().isEmpty() ->
+                strictest(settings, List.of(AdminOperation.APPLICATION_GRANT, AdminOperation.APPLICATION_CREATE));
+            // Whoever controls a provider can sign in under other names, and approve what they request there.
+            case ProviderSettings _ -> settings.mostApprovers();
             case ApprovalRuleResource.Rule it ->
                 AdminOperation.named(it.operation()).map(settings::approvers).orElse(0);
             case Object _ -> 0;
         };
-        return Math.max(settings.approvers(operation), implied);
+        int inherited = strictest(settings, SAME_EFFECT.getOrDefault(operation, List.of()));
+        return Math.max(settings.approvers(operation), Math.max(implied, inherited));
     }
 
     private static boolean isApprover(@Nullable String label) {
         return Role.APPROVER.label().equals(label);
     }
 
-    /** Whoever controls the settings of a provider can sign in as any of its operators. */
-    private static boolean hasApprovers(OperatorSettings settings, String provider) {
-        return settings.rolesAt(provider).values().stream().anyMatch(roles -> roles.contains(Role.APPROVER));
+    private static int strictest(OperatorSettings settings, List<AdminOperation> operations) {
+        return operations.stream().mapToInt(settings::approvers).max().orElse(0);
     }
 
     /** Whether a request changes, or may change, the approver's own access: by name, by a group or by their provider. */
-    static boolean concerns(OperatorSettings settings, ChangeRequest request, Operator approver) {
+    static boolean concerns(CertificateDuties duties, ChangeRequest request, Operator approver) {
         AdminOperation operation = AdminOperation.named(request.operation()).orElseThrow();
         if (!operation.permission().equals(Optional.of(Permission.MANAGE_OPERATORS))) {
             return false;
@@ -93,7 +103,11 @@ final class SeparationOfDuties {
                                 new OperatorId(provider, fields.path("name").asText()));
             }
             return fields.has("group")
-                    ? settings.group(provider, fields.path("group").asText()).mayInclude(approver)
+                    ? duties.mayReach(
+                            duties.rules()
+                                    .settings()
+                                    .group(provider, fields.path("group").asText()),
+                            approver)
                     : fields.has("provider") && provider.equals(approver.id().provider());
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return true;

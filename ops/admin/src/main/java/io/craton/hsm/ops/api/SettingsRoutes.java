@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
 import io.craton.hsm.auth.state.BreakGlass;
@@ -124,21 +126,28 @@ final class SettingsRoutes {
     }
 
     /**
-     * Checks a caller against the latest settings. A node that was down or cut off may have admitted them under older
+     * Checks a caller against the latest settings and revocations. A node that was down or cut off may have admitted them under older
      * ones, and must not make their change as soon as it has a majority again.
      */
-    static RouteResult<Operator> confirmed(NodeAccess node, Operator caller, Permission permission) {
+    static RouteResult<Operator> confirmed(NodeAccess node, ApiCall<?> call, Permission permission) {
+        Operator caller = call.caller();
         if (WITHOUT_MAJORITY.contains(permission)) {
             return RouteResult.of(caller);
         }
         try {
-            return node.operatorSettings()
-                    .map(service -> service.latest().revised(caller))
+            Optional<OperatorSettingsService> service = node.operatorSettings();
+            Optional<AccessRules> rules = service.map(OperatorSettingsService::latest);
+            if (rules.filter(it -> it.revision() > 0).isPresent()
+                    && CertificateDuties.isRevoked(
+                            service.orElseThrow().certificates().latest(), call)) {
+                return CertificateDuties.revoked();
+            }
+            return rules.map(it -> it.revised(caller))
                     .orElse(Optional.of(caller))
                     .filter(operator -> operator.may(permission))
                     .map(RouteResult::of)
                     .orElseGet(() -> RouteResult.refused(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission)));
-        } catch (OperatorStateUnavailableException e) {
+        } catch (OperatorStateUnavailableException | AgreedState.UnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "Nothing was changed: " + e.getMessage() + ".");
         }
     }

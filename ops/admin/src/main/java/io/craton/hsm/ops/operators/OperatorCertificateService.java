@@ -180,6 +180,15 @@ public final class OperatorCertificateService {
         return known;
     }
 
+    /** The registry with every acknowledged change, even if this node's replica lags or was cut off. */
+    public CertificateRegistry latest() throws UnavailableException {
+        Source followed = source;
+        if (followed != null && followed.isEnabled()) {
+            adopt(followed.agreed().state(KIND).refresh(CHANGE_TIMEOUT));
+        }
+        return known;
+    }
+
     /** Whether a TLS handshake may accept the certificate. Each request checks it again. */
     public boolean isEnrolled(X509Certificate certificate) {
         return known.find(certificate)

@@ -181,11 +181,67 @@ class OperatorCertificateTest {
 
     @Test
     void anOfficerRenewsTheirOwnCertificateButAddsNoGroup() throws Exception {
-        Caller rita = node.holder("rita", "officers");
+        Caller rita = enrolled("rita", "/OU=officers");
 
         assertStatus(403, enrol(rita, "rita", selfSigned("/CN=rita/OU=officers/OU=crypto")));
         assertStatus(403, enrol(rita, "rita", selfSigned("/CN=rita/OU=officers/OU=unassigned")));
         assertStatus(200, enrol(rita, "rita", selfSigned("/CN=rita/OU=officers")));
+    }
+
+    @Test
+    void anOfficerCannotEscapeTheRevocationListOfTheirCa() throws Exception {
+        assertStatus(403, enrol(node.holder("lars", "officers"), "lars", selfSigned("/CN=lars/OU=officers")));
+    }
+
+    @Test
+    void anOfficerCannotLeaveAGroupToGrantItRoles() throws Exception {
+        Caller gina = enrolled("gina", "/OU=officers/OU=night");
+        assertStatus(403, enrol(gina, "gina", selfSigned("/CN=gina/OU=officers")));
+
+        Caller withoutGroup = node.holder("gina", "officers");
+        String grant = "{'provider':'certificate','group':'%s','roles':['crypto-officer']}";
+        assertStatus(403, node.post(withoutGroup, ROLE_GRANT, grant.formatted("subject=OU=night,OU=officers,CN=gina")));
+        assertStatus(202, node.post(withoutGroup, ROLE_GRANT, grant.formatted("ou=night")));
+    }
+
+    @Test
+    void noOneApprovesRolesForAGroupOfTheirOtherCertificate() throws Exception {
+        enrolled("abel", "/OU=viewers/OU=day");
+        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'role.grant','approvers':1}"));
+        assertStatus(
+                202,
+                node.post(
+                        olga(), ROLE_GRANT, "{'provider':'certificate','group':'ou=day','roles':['crypto-officer']}"));
+
+        assertStatus(403, node.approve(node.holder("abel", "approvers")));
+    }
+
+    @Test
+    void aSecondIdentityGetsNoRolesUnderARuleWithoutItsApprovals() throws Exception {
+        Caller ada = node.holder("ada", "approvers", "crypto");
+        assertStatus(200, enrol(ada, "sleeper", selfSigned("/CN=sleeper/OU=viewers")));
+        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'token.destroy','approvers':1}"));
+
+        assertStatus(
+                202,
+                node.post(ada, ROLE_GRANT, "{'provider':'certificate','name':'sleeper','roles':['crypto-officer']}"));
+    }
+
+    @Test
+    void aRequestThatWasAdmittedBeforeARevocationChangesNothingAfterIt() throws Exception {
+        Caller thief = enrolled("theo", "/OU=officers");
+        Caller leaver = node.holder("lea", "officers");
+        assertStatus(200, node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'theo'}"));
+        assertStatus(200, node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'lea'}"));
+
+        assertStatus(403, enrol(thief, "theo", selfSigned("/CN=theo/OU=officers")));
+        assertStatus(403, node.post(leaver, ROLE_GRANT, "{'provider':'certificate','name':'x','roles':['viewer']}"));
+    }
+
+    private Caller enrolled(String name, String units) throws Exception {
+        Path certificate = selfSigned("/CN=" + name + units);
+        assertStatus(200, enrol(BREAK_GLASS, name, certificate));
+        return node.holder(List.of(parse(certificate)));
     }
 
     @Test

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -199,6 +200,46 @@ class OperatorSettingsTest {
         refused(node.post(olga(), ROLE_GRANT, roles("name", "puppet", "approver")), 202, "1 more");
         refused(node.post(olga(), PROVIDER_SET, directory()), 202, "1 more");
         done(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")));
+    }
+
+    @Test
+    void aRuleGuardsTheCreationOfASecondIdentityAtANewProvider() throws IOException {
+        require("token.destroy", 1);
+
+        refused(node.post(anne(), PROVIDER_SET, directory()), 202, "1 more");
+    }
+
+    @Test
+    void aRuleCoversOtherOperationsWithTheSameEffect() {
+        Record credential =
+                new RegistryResource.ApplicationChange(null, List.of("cn:mine"), null, null, null, null, null, null);
+        Record limit = new RegistryResource.ApplicationChange(null, null, null, 5, null, null, null, null);
+        assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, credential))
+                .isEqualTo(2);
+        assertThat(needed("application.create", AdminOperation.APPLICATION_SET, credential))
+                .isEqualTo(2);
+        assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, limit))
+                .isZero();
+
+        Record any = new Route.Nothing();
+        assertThat(needed("token.init", AdminOperation.TOKEN_DESTROY, any)).isEqualTo(2);
+        assertThat(needed("token.force-init", AdminOperation.TOKEN_DESTROY, any))
+                .isEqualTo(2);
+        assertThat(needed("token.destroy", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
+        assertThat(needed("token.create", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
+        assertThat(needed("key.generate", AdminOperation.KEY_IMPORT, any)).isEqualTo(2);
+        assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
+    }
+
+    /** The approvals that a request needs if the only rule requires two for {@code ruled}. */
+    private int needed(String ruled, AdminOperation operation, Record request) {
+        AdminOperation rule = AdminOperation.named(ruled).orElseThrow();
+        ApiCall<Record> call =
+                new ApiCall<>("id", "192.0.2.1", List.of(), Optional.of(olga().operator()), Map.of(), request, 0);
+        node.settings.change(now -> now.withApprovers(rule, 2));
+        int needed = SeparationOfDuties.needed(FakeNode.AWAY, node.settings, operation, call);
+        node.settings.change(now -> now.withApprovers(rule, 0));
+        return needed;
     }
 
     @Test

@@ -67,8 +67,11 @@ final class SettingsNode implements AutoCloseable {
 
     /** The holder of a certificate with these organisational units, with the roles that they have now. */
     RouteCaller.Caller holder(String name, String... units) {
-        List<X509Certificate> chain = chains.computeIfAbsent(
-                name, _ -> PemFiles.certificates(authority.issueIn(name, units).certificate()));
+        return holder(chains.computeIfAbsent(
+                name, _ -> PemFiles.certificates(authority.issueIn(name, units).certificate())));
+    }
+
+    RouteCaller.Caller holder(List<X509Certificate> chain) {
         var identified = (Authenticator.Identification.Identified)
                 certificates.authenticator().identify(new Credentials.ClientCertificate(chain));
         return new RouteCaller.Caller(

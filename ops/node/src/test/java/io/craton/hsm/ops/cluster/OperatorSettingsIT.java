@@ -221,6 +221,14 @@ class OperatorSettingsIT {
             page.getByLabel("Actions for node.remove").click();
             submit(page, "Remove rule", "Waiting for 1 more approval", Map.of());
         } finally {
+            // While a rule exists, the other tests could not add a provider.
+            try (ApiClient anybody = ApiClient.anonymous(cluster.home(), "n2")) {
+                anybody.post(
+                        "/api/v1/operators/approval-rules",
+                        "{\"operation\":\"node.remove\",\"approvers\":0}",
+                        "Authorization",
+                        "Bearer " + cluster.signIn("n2"));
+            }
             admin.run("operator provider remove corp --yes");
         }
     }
