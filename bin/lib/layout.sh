@@ -67,6 +67,9 @@ build_sources() {
         echo "Building (the first time takes some minutes)..." >&2
         local log
         log=$(mktemp)
+        # Maven keeps the classes of protobuf messages that were removed, and they no longer compile.
+        [ -z "$(find "$repo" -name '*.proto' -path '*/src/main/*' -newer "$class_path_file" 2>/dev/null)" ] ||
+            rm -rf "$repo"/{*,ops/*}/target/{generated-sources/protobuf,protobuf-maven-plugin}
         if ! (cd "$repo" && mvn -q -B -T 2 -Dmaven.test.skip=true -Dcompiler.checks=-Xdiags:compact package) >"$log" 2>&1 8<&-; then
             grep -E '^\[ERROR\]' "$log" | head -n 20 >&2 || tail -n 20 "$log" >&2
             die "the build failed; the whole output is in $log"
