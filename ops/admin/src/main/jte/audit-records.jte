@@ -20,14 +20,14 @@
           <th scope="row">${Printable.of(record.operation())}</th>
           <td>@template.ui.time(frame = frame, at = record.time().toString(), style = "second") <span class="sub wide-only">${record.node()}, record ${record.sequence()}</span></td>
           <td data-label="By"><bdi title="${record.actor().path("application").textValue()}">${Printable.of(record.actorName())}</bdi> <span class="sub">${record.source().equals(record.actorName()) ? "" : Printable.of(record.source())}</span></td>
-          <td data-label="${record.keyLabel().isEmpty() && record.token().isEmpty() ? null : record.keyLabel().isEmpty() ? "Token" : "Key"}">
+          <td class="details" data-label="${record.keyLabel().isEmpty() && record.token().isEmpty() ? null : record.keyLabel().isEmpty() ? "Token" : "Key"}">
             @if(!record.keyLabel().isEmpty())
               <a href="${Query.with("/audit/usage", Map.of("slot", Integer.toString(record.slot())), "label", record.keyLabel())}"><bdi>${Printable.of(record.keyLabel())}</bdi></a>
             @endif
             <span class="sub"><bdi>${Printable.of(record.token())}</bdi></span>
           </td>
           <td>@template.ui.badge(text = record.result(), tone = record.succeeded() ? "good" : "warn")</td>
-          <td class="details wide-only" data-label="Details" title="${FoundRecords.details(record)}">${Printable.shortened(FoundRecords.details(record))}</td>
+          <td class="details wide-only" data-label="Details" title="${FoundRecords.details(record)}">${FoundRecords.shortDetails(record)}</td>
         </tr>
       @endfor
     </tbody>

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
  * @param next the cursor of the next page; empty on the last
  */
 public record FoundRecords(List<AuditRecord> records, List<String> gaps, String next) {
+    private static final int MAX_DETAIL_CHARS = 56;
+
     /** @param last the last response of the API */
     static FoundRecords of(List<AuditRecord> records, JsonNode last) {
         return new FoundRecords(records, gaps(last), last.path("next").asText());
@@ -31,5 +33,11 @@ public record FoundRecords(List<AuditRecord> records, List<String> gaps, String 
         return Printable.of(record.otherDetails().stream()
                 .map(it -> it.getKey() + " " + it.getValue().asText())
                 .collect(Collectors.joining(", ")));
+    }
+
+    /** Their start. A longer text would take the width that the names need. */
+    public static String shortDetails(AuditRecord record) {
+        String all = details(record);
+        return all.length() <= MAX_DETAIL_CHARS ? all : all.substring(0, MAX_DETAIL_CHARS) + "…";
     }
 }
