@@ -19,11 +19,14 @@
   <section>
     <h2>From @template.ui.time(frame = frame, at = report.path("since").asText()) to @template.ui.time(frame = frame, at = report.path("until").asText())</h2>
     @template.audit-gaps(gaps = FoundRecords.gaps(report))
+    @for(JsonNode warning : report.path("warnings"))
+      <p>@template.ui.badge(text = "warning", tone = "warn") <strong>${warning.asText()}</strong></p>
+    @endfor
     @if(report.path("truncated").asBoolean())
       <p>@template.ui.badge(text = "incomplete", tone = "warn") There are too many keys or users to list. Select a shorter period.</p>
     @endif
     @if(report.path("uses").isEmpty())
-      @template.ui.empty(title = "No use is on record for this period", text = report.path("keys").isEmpty() ? "No record since the start of the period mentions this key. The label must match exactly." : "")
+      @template.ui.empty(title = report.path("conclusive").asBoolean() ? "No use is on record for this period" : "The audit logs cannot tell whether this key was used", text = "")
     @else
       <table class="stack">
         <thead><tr><th scope="col">Who</th><th scope="col">Operation</th><th scope="col" class="num">Succeeded</th><th scope="col" class="num">Refused</th><th scope="col">First</th><th scope="col">Last</th><th scope="col">From</th></tr></thead>

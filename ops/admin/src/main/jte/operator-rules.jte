@@ -50,7 +50,7 @@
 <section aria-labelledby="approval-rules">
   <h2 id="approval-rules">Approval rules</h2>
   @if(list.rows().isEmpty())
-    @template.ui.empty(title = "No change needs approval", text = "Every operator can make the changes that their roles allow alone.")
+    @template.ui.empty(title = "No approval rules", text = "Only initialising a token without its SO PIN, and some new operator certificates and role grants, need approval.")
   @else
     <table class="stack" aria-labelledby="approval-rules">
       <thead><tr><th scope="col">Change</th><th scope="col" class="num">Approvals</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>

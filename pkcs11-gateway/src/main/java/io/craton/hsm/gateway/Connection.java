@@ -6,7 +6,6 @@ import io.craton.hsm.actors.StageClock;
 import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.id.ApplicationId;
-import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.request.RequestContent;
 import io.craton.hsm.gateway.request.RequestDispatcher;
 import io.craton.hsm.gateway.request.WireResult;
@@ -50,6 +49,7 @@ final class Connection implements Runnable {
     private final ClientConnection client;
     private final ByteChannel channel;
     private final GatewayService service;
+    private final ConnectionLog log;
 
     /** The connection holds one of these permits. */
     private final Semaphore permits;
@@ -79,6 +79,7 @@ final class Connection implements Runnable {
         this.client = client;
         this.channel = client.channel();
         this.service = service;
+        this.log = new ConnectionLog(client, service);
         this.permits = permits;
     }
 
@@ -111,6 +112,7 @@ final class Connection implements Runnable {
                 service.quotas().disconnect(admitted.quota());
             }
             service.left(this, application);
+            log.closed();
         }
     }
 
@@ -195,6 +197,7 @@ final class Connection implements Runnable {
         return switch (result) {
             case HandshakeHandler.Result.Accepted(ApplicationId peer, var reply) -> {
                 application = peer;
+                log.admitted(caller);
                 dispatcher = service.dispatcher(admitted().admission().issued());
                 long presence = service.applications()
                         .connected(
@@ -205,6 +208,7 @@ final class Connection implements Runnable {
             }
             case HandshakeHandler.Result.Refusal(long code, int flags) -> {
                 service.counters().handshakesRefused.increment();
+                log.refused(code);
                 send(header, new WireResult(code, flags, 0, null), sender);
                 yield false;
             }
@@ -244,7 +248,7 @@ final class Connection implements Runnable {
                 return false;
             }
             WireResult answer = isUsable ? service.forClient(answer(header, request)) : GatewayService.RETRY;
-            logRule(request, answer);
+            log.answered(request, answer);
             send(header, answer, sender);
             service.counters().requests.increment();
             return true;
@@ -254,15 +258,6 @@ final class Connection implements Runnable {
             return false;
         } finally {
             frames.done();
-        }
-    }
-
-    private void logRule(Request request, WireResult answer) throws IOException {
-        if (answer.rule() instanceof KeyRule rule) {
-            service.refusals(rule)
-                    .log(
-                            request.getClass().getSimpleName() + " from " + client.description(),
-                            "key policy rule " + rule.label() + ", " + Ckr.name(answer.code()));
         }
     }
 

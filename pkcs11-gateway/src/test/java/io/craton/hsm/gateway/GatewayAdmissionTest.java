@@ -3,6 +3,10 @@ package io.craton.hsm.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.id.ApplicationId;
@@ -19,11 +23,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 
 /** A running gateway follows the changes of its list. */
 @Timeout(120)
@@ -68,6 +74,37 @@ class GatewayAdmissionTest {
 
         assertThat(handshake(Identity.NONE)).isEqualTo(Ckr.ACTION_PROHIBITED);
         assertThat(refused).containsExactly(AllowList.UNKNOWN_APPLICATION);
+    }
+
+    @Test
+    void logsConnectionsAndFailedRequestsAtDebugLevel() throws IOException {
+        admission.replace(WEB.list());
+        Logger log = (Logger) LoggerFactory.getLogger(ConnectionLog.class);
+        List<String> lines = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                lines.add(event.getFormattedMessage());
+            }
+        };
+        appender.start();
+        log.addAppender(appender);
+        log.setLevel(Level.DEBUG);
+        try {
+            try (GatewayClient client = gateway.client()) {
+                assertThat(client.code(OPEN)).isEqualTo(Ckr.SLOT_ID_INVALID);
+            }
+            String web = "web (a process on this machine)";
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(lines)
+                            .contains(
+                                    "admitted a connection of " + web,
+                                    "OpenSession of " + web + " failed: CKR_SLOT_ID_INVALID",
+                                    "closed a connection of " + web));
+        } finally {
+            log.setLevel(null);
+            log.detachAppender(appender);
+        }
     }
 
     @Test

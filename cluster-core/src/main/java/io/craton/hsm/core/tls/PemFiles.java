@@ -3,7 +3,9 @@ package io.craton.hsm.core.tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -126,8 +128,12 @@ public final class PemFiles {
             }
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw new TlsFilesException(
-                    "cannot read " + file + ": " + e.getClass().getSimpleName(), e);
+            String reason = switch (e) {
+                case NoSuchFileException _ -> "no such file or directory";
+                case AccessDeniedException _ -> "permission denied";
+                default -> e.getMessage();
+            };
+            throw new TlsFilesException("cannot read " + file + ": " + reason, e);
         }
     }
 }

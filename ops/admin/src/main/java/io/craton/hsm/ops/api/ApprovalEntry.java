@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param needed the number of approvals required
  * @param until when the request expires
  * @param open whether it can be approved or denied
- * @param state {@code pending}, {@code approved} (but not executed), {@code started} (running, or the result is unknown),
- *     {@code executed}, {@code denied} or {@code expired}
+ * @param state {@code pending}, {@code approved} (but not executed), {@code outdated} (this node found that the
+ *     approvals no longer apply), {@code started} (running, or the result is unknown), {@code executed}, {@code denied}
+ *     or {@code expired}
  * @param response of the executed operation, as JSON; only the node that executed it has this
  * @param failure why an approved change was not executed, as far as this node knows
  * @param words the state and the failure, for people
@@ -43,6 +44,9 @@ record ApprovalEntry(
         @Nullable String response,
         @Nullable String failure,
         String words) {
+    /** Begins the failure of a request that repeating it cannot execute. */
+    static final String OUTDATED = "The request is outdated and needs a new approval. ";
+
     record Vote(String operator, String at) {}
 
     /** @param result of the attempt to execute it after the last approval, if known */
@@ -52,6 +56,7 @@ record ApprovalEntry(
         boolean unfinished =
                 request.progress() instanceof Progress.Open || request.progress() instanceof Progress.Begun;
         String failure = unfinished && result.orElse(null) instanceof Result.Failed(String reason) ? reason : null;
+        boolean outdated = failure != null && failure.startsWith(OUTDATED);
         return new ApprovalEntry(
                 stored.id(),
                 request.requester().toString(),
@@ -65,10 +70,12 @@ record ApprovalEntry(
                 OperatorEntry.time(request.askedMillis()),
                 OperatorEntry.time(request.untilMillis()),
                 request.isOpen(System.currentTimeMillis()),
-                state(request),
+                outdated ? "outdated" : state(request),
                 response,
                 failure,
-                describe(request) + (failure == null ? "" : " Reason: " + failure));
+                outdated
+                        ? "Not executed. " + failure
+                        : describe(request) + (failure == null ? "" : " Reason: " + failure));
     }
 
     /** Requests of older builds have no description, so the title of the operation and the request stand in. */

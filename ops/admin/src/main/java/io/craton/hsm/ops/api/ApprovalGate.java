@@ -160,7 +160,8 @@ final class ApprovalGate {
             }
             if (needed(route, original) > stored.request().needed()) {
                 return RouteResult.refused(
-                        ProblemKind.CONFLICT, "The change now needs more approvals. Request it again.");
+                        ProblemKind.CONFLICT,
+                        ApprovalEntry.OUTDATED + "The change now needs more approvals. Request it again.");
             }
             return audit.handle(
                     route.handledBy(
@@ -186,8 +187,8 @@ final class ApprovalGate {
                     ? RouteResult.of(now)
                     : RouteResult.refused(
                             ProblemKind.CONFLICT,
-                            "What the request refers to has changed since it was made, so it needs a new approval."
-                                    + " It would now do this: " + now.description() + ".");
+                            ApprovalEntry.OUTDATED + "What it refers to has changed, and it would now do this: "
+                                    + now.description() + ". Request it again.");
         });
     }
 

@@ -5,6 +5,7 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalDecision;
 import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest;
+import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.ops.api.Route.Nothing;
@@ -75,7 +76,9 @@ final class ApprovalResource {
                     .filter(stored -> hasPermission(caller, stored) || isRequester(caller, stored))
                     .toList();
             return RouteResult.of(new Approvals(
-                    visible.stream().map(stored -> entry(approvals, stored)).toList(),
+                    visible.stream()
+                            .map(stored -> entry(approvals, stored, visible))
+                            .toList(),
                     visible.stream()
                             .filter(stored -> mayApprove(caller, stored))
                             .map(StoredRequest::id)
@@ -151,7 +154,30 @@ final class ApprovalResource {
     }
 
     private static ApprovalEntry entry(ApprovalService approvals, StoredRequest stored) {
-        return ApprovalEntry.of(stored, approvals.executor().result(stored.id()));
+        return entry(approvals, stored, isWaitingForRequester(stored) ? approvals.list() : List.of());
+    }
+
+    private static ApprovalEntry entry(ApprovalService approvals, StoredRequest stored, List<StoredRequest> all) {
+        Optional<Result> replaced = all.stream()
+                .filter(later -> isWaitingForRequester(stored) && replaces(later.request(), stored.request()))
+                .findFirst()
+                .map(later -> new Result.Failed(
+                        ApprovalEntry.OUTDATED + "What it refers to has changed; see request " + later.id() + "."));
+        return ApprovalEntry.of(stored, replaced.or(() -> approvals.executor().result(stored.id())));
+    }
+
+    private static boolean isWaitingForRequester(StoredRequest stored) {
+        return stored.request().isApproved() && stored.request().isOpen(System.currentTimeMillis());
+    }
+
+    /** Whether the same request was made again, and had other consequences by then. */
+    private static boolean replaces(ChangeRequest later, ChangeRequest earlier) {
+        return later.askedMillis() >= earlier.askedMillis()
+                && later.requester().equals(earlier.requester())
+                && !later.text().equals(earlier.text())
+                && ChangeText.parse(later.text())
+                        .request()
+                        .equals(ChangeText.parse(earlier.text()).request());
     }
 
     static <R> RouteResult<R> refused(Fault fault) {

@@ -16,8 +16,11 @@ final class ApprovalRuleResource {
     /** @param approvers 0 removes the rule */
     record Rule(String operation, Integer approvers) implements Route.OnRecord {}
 
-    /** @param approvers 0 if the change needs no approval */
-    record RuleEntry(String operation, String title, int approvers) {}
+    /**
+     * @param approvers 0 if the change has no rule
+     * @param builtIn the number of approvals that the change needs even without a rule
+     */
+    record RuleEntry(String operation, String title, int approvers, int builtIn) {}
 
     /** @param rules one for each operation that supports approval */
     record Rules(List<RuleEntry> rules) {}
@@ -37,7 +40,11 @@ final class ApprovalRuleResource {
     private static Rules list(OperatorSettings now) {
         return new Rules(Stream.of(AdminOperation.values())
                 .filter(AdminOperation::supportsApproval)
-                .map(operation -> new RuleEntry(operation.id(), operation.title(), now.approvers(operation)))
+                .map(operation -> new RuleEntry(
+                        operation.id(),
+                        operation.title(),
+                        now.approvers(operation),
+                        SeparationOfDuties.builtIn(now, operation)))
                 .sorted(Comparator.comparing(RuleEntry::operation))
                 .toList());
     }
@@ -45,10 +52,10 @@ final class ApprovalRuleResource {
     private static Edit set(OperatorSettings now, Rule rule) {
         AdminOperation operation = AdminOperation.named(rule.operation())
                 .filter(AdminOperation::supportsApproval)
-                .orElseThrow(
-                        () -> new RefusedException(
-                                ProblemKind.NOT_FOUND,
-                                "There is no such operation, or it does not support approval. See 'craton-admin approval rules --all'."));
+                .orElseThrow(() -> new RefusedException(
+                        ProblemKind.NOT_FOUND,
+                        "There is no such operation, or it does not support approval." + similar(rule.operation())
+                                + " See 'craton-admin approval rules --all'."));
         int approvers = rule.approvers();
         if (approvers < 0 || approvers > ApprovalLimits.MAX_APPROVERS) {
             throw new IllegalArgumentException(
@@ -63,6 +70,18 @@ final class ApprovalRuleResource {
                 ChangeSummary.of("Require " + words(approvers) + " instead of " + words(now.approvers(operation))
                         + " for " + operation.id() + " (" + operation.title() + ")"),
                 operation.id() + " now needs " + words(approvers) + ".");
+    }
+
+    /** Suggests the operations on the same kind of object. */
+    private static String similar(String id) {
+        String prefix = id.split("[. ]", 2)[0] + ".";
+        List<String> similar = Stream.of(AdminOperation.values())
+                .filter(AdminOperation::supportsApproval)
+                .map(AdminOperation::id)
+                .filter(known -> known.startsWith(prefix))
+                .sorted()
+                .toList();
+        return similar.isEmpty() ? "" : " Similar IDs: " + String.join(", ", similar) + ".";
     }
 
     private static String words(int approvers) {

@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 record RequestText(String shown, List<Pin> secrets) {
     private static final String SECRET = "(secret)";
+
+    /** Approvers compare fingerprints, which are SHA-256 values too. */
+    private static final String CHECKSUM = "checksum of the PEM text, not a fingerprint: ";
+
     private static final Pattern INVISIBLE = Pattern.compile("\\p{C}");
 
     /** Space for the length prefix of a secret. */
@@ -95,7 +99,7 @@ record RequestText(String shown, List<Pin> secrets) {
             if (value != null) {
                 fields.put(
                         component.getName(),
-                        component.isAnnotationPresent(Route.Digested.class) ? digest(value) : value);
+                        component.isAnnotationPresent(Route.Digested.class) ? CHECKSUM + digest(value) : value);
             }
         }
         return fields;

@@ -63,7 +63,6 @@ final class SeparationOfDuties {
                         CertificateDuties.of(service).neededToGrant(it, call.caller()));
             case OperatorCertificateResource.CertificateEnrolment it ->
                 OperatorCertificateResource.neededToEnrol(node, CertificateDuties.of(service), it, call);
-            case TokenResource.ForceInitRequest _ -> 1;
             // A new credential gets all grants of the application.
             case RegistryResource.ApplicationChange it
             when it.addCredentials() != null && !it.addCredentials().isEmpty() ->
@@ -74,8 +73,13 @@ final class SeparationOfDuties {
                 AdminOperation.named(it.operation()).map(settings::approvers).orElse(0);
             case Object _ -> 0;
         };
+        return Math.max(settings.approvers(operation), Math.max(implied, builtIn(settings, operation)));
+    }
+
+    /** The number of approvals that every call of an operation needs, even if it has no rule of its own. */
+    static int builtIn(OperatorSettings settings, AdminOperation operation) {
         int inherited = strictest(settings, SAME_EFFECT.getOrDefault(operation, List.of()));
-        return Math.max(settings.approvers(operation), Math.max(implied, inherited));
+        return Math.max(operation == AdminOperation.TOKEN_FORCE_INIT ? 1 : 0, inherited);
     }
 
     private static boolean isApprover(@Nullable String label) {

@@ -124,7 +124,13 @@ class ApprovedExecutionTest {
         summary = ChangeSummary.of("Drain node n3").basedOn(2);
 
         assertThat(n1.approveAndWait(CAROL, id).failure()).contains("needs a new approval");
-        assertThat(n1.submit(ANNE)).isNotEqualTo(id);
+        assertThat(n1.show(id).state()).isEqualTo("outdated");
+        assertThat(n1.show(id).words()).startsWith("Not executed.").doesNotContain("To execute it");
+        String next = n1.submit(ANNE);
+        assertThat(next).isNotEqualTo(id);
+        assertThat(n2.show(id).state()).isEqualTo("outdated");
+        assertThat(n2.show(id).words()).contains(next);
+        assertThat(n2.show(next).state()).isEqualTo("pending");
         assertThat(executed).isEmpty();
     }
 

@@ -8,6 +8,10 @@ import static io.craton.hsm.core.admin.AdminOperation.ROLE_GRANT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials;
@@ -21,6 +25,7 @@ import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.RouteCaller.Caller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.operators.CertificateProvider;
+import io.craton.hsm.ops.operators.HandshakeTrust;
 import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.operators.OperatorCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
@@ -32,12 +37,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Enrolling and revoking through the API. The tests share one registry, so each uses its own names. */
 class OperatorCertificateTest {
@@ -142,6 +149,8 @@ class OperatorCertificateTest {
                         .at("/approvals/0/description")
                         .asText())
                 .startsWith("Enrol a certificate for operator \"carl\" as crypto-officer until ");
+        assertThat(node.get(anne(), APPROVAL_LIST).at("/approvals/0/request").asText())
+                .contains("not a fingerprint: sha256:");
         assertThat(node.get(anne(), APPROVAL_LIST).path("approvable")).hasSize(1);
         assertThat(node.get(node.holder("carl", "approvers"), APPROVAL_LIST).path("approvable"))
                 .isEmpty();
@@ -264,6 +273,35 @@ class OperatorCertificateTest {
         assertThat(node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'early'}")
                         .toString())
                 .contains("cluster upgrade");
+    }
+
+    @Test
+    void logsARefusedHandshakeAtMostOnceASecond() throws Exception {
+        Path rex = selfSigned("/CN=rex/OU=viewers");
+        AtomicLong nanos = new AtomicLong();
+        HandshakeTrust trust = new HandshakeTrust(node.settings.certificates(), nanos::get);
+        assertStatus(200, enrol(olga(), "rex", rex));
+        assertThat(trust.test(parse(rex))).isTrue();
+        assertStatus(200, node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'rex'}"));
+        Logger log = (Logger) LoggerFactory.getLogger(HandshakeTrust.class);
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        log.addAppender(events);
+        log.setLevel(Level.INFO);
+        try {
+            assertThat(trust.test(parse(rex))).isFalse();
+            assertThat(trust.test(parse(rex))).isFalse();
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            assertThat(trust.test(parse(selfSigned("/CN=stranger")))).isFalse();
+        } finally {
+            log.setLevel(null);
+            log.detachAppender(events);
+        }
+        assertThat(events.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("CN=rex", "it is revoked"),
+                        line -> assertThat(line).contains("CN=stranger", "not enrolled", "1 earlier"));
     }
 
     private Caller olga() {

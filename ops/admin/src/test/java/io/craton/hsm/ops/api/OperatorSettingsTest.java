@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api;
 
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_LIST;
+import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_LIST;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_ALLOW_ENROLMENT;
 import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_LIST;
@@ -249,6 +250,18 @@ class OperatorSettingsTest {
         done(node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'role.grant','approvers':2}"));
         assertThat(node.approve(anne()).toString()).contains("now needs more approvals");
         assertThat(node.holder("vera").operator().roles()).isEmpty();
+    }
+
+    @Test
+    void suggestsOperationsAndListsBuiltInApprovals() {
+        refused(
+                node.post(olga(), APPROVAL_RULE_SET, "{'operation':'token.delete','approvers':1}"),
+                404,
+                "token.destroy");
+        assertThat(node.get(olga(), APPROVAL_RULE_LIST).path("rules"))
+                .filteredOn(rule -> rule.path("builtIn").asInt() > 0)
+                .extracting(rule -> rule.path("operation").asText())
+                .containsExactly("token.force-init");
     }
 
     @Test

@@ -159,7 +159,7 @@ class AuditPagesTest {
         Map<String, String> query = Map.of("label", LABEL, "period", "9999d");
         Page page = usage.usage(request(Role.AUDITOR), new PageRequest(Map.of(), query, false));
         assertThat(page.html())
-                .contains("key usage --since ", "Node n2 did not answer")
+                .contains("key usage --since ", "Node n2 did not answer", "The period is not")
                 .doesNotContain("<b>");
         assertThat(usage.usage(request(Role.OPERATOR), new PageRequest(Map.of(), query, false))
                         .status())

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -113,19 +114,31 @@ public final class AuditFiles {
         return new AuditFiles(directory, () -> 0, List.of());
     }
 
-    /** Expands each directory in {@code paths} to the files in it. */
+    /**
+     * Expands each directory in {@code paths} to the files in it. A directory without segments is an export, so the
+     * files in its subdirectories, one for each node, are included.
+     */
     public static List<Path> in(List<Path> paths) throws IOException {
         List<Path> all = new ArrayList<>();
         for (Path path : paths) {
-            if (Files.isDirectory(path)) {
-                try (Stream<Path> files = Files.list(path)) {
-                    files.filter(Files::isRegularFile).sorted().forEach(all::add);
-                }
-            } else {
+            if (!Files.isDirectory(path)) {
                 all.add(path);
+                continue;
+            }
+            all.addAll(entries(path, Files::isRegularFile));
+            if (SegmentFiles.log(path).isEmpty()) {
+                for (Path node : entries(path, Files::isDirectory)) {
+                    all.addAll(entries(node, Files::isRegularFile));
+                }
             }
         }
         return all;
+    }
+
+    private static List<Path> entries(Path directory, Predicate<Path> filter) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(filter).sorted().toList();
+        }
     }
 
     /**

@@ -74,6 +74,20 @@ class VerifiedUsageTest {
     }
 
     @Test
+    void verifiesADirectoryWithOneDirectoryForEachNode(@TempDir Path export) throws IOException {
+        for (String node : List.of("n1", "n2", "n3")) {
+            Path copy = Files.createDirectory(export.resolve(node));
+            for (Path file : AuditFiles.in(List.of(cluster.directory(node)))) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        Verification.Result result = new Verification(cluster.keys(), _ -> {}).check(List.of(export));
+        assertThat(result.isWhole()).isTrue();
+        assertThat(result.head()).isPresent();
+        assertThat(result.logs()).extracting(Verification.Log::node).containsExactly("n1", "n2", "n3");
+    }
+
+    @Test
     void detectsAUseThatWasMovedToAnotherKey() throws IOException {
         Path segment = SegmentFiles.log(cluster.directory("n2")).getFirst();
         Files.writeString(segment, Files.readString(segment).replace("release", "harmless"));

@@ -88,7 +88,7 @@ final class SigningKeyOptions {
     private static Mac ofToken(OnToken token) throws CertException {
         char[] pin = {};
         try {
-            pin = SecretSource.read(token.pin, "the user PIN");
+            pin = SecretSource.read(token.pin, "the user PIN", "--pin-file");
             Provider provider = Security.getProvider("SunPKCS11").configure(token.configuration.toString());
             KeyStore keys = KeyStore.getInstance("PKCS11", provider);
             keys.load(null, pin);

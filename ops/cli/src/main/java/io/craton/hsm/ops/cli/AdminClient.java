@@ -214,7 +214,8 @@ final class AdminClient {
         return new CliException(
                 ExitCode.DENIED,
                 "TLS connection to " + endpoint + " failed: " + PlainText.of(String.valueOf(failure.getMessage()))
-                        + "; check --ca, --certificate and the issuers of both");
+                        + "; check --ca, --certificate and the issuers of both. Your certificate may also be revoked,"
+                        + " expired or not enrolled yet: see 'operator certificate list' or the node's log");
     }
 
     private HttpsURLConnection open(String address) throws IOException {

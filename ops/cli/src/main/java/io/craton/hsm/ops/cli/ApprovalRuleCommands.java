@@ -26,17 +26,28 @@ final class ApprovalRuleCommands {
             JsonNode found = request();
             List<JsonNode> rules = found.path("rules")
                     .valueStream()
-                    .filter(rule -> all || rule.path("approvers").asInt() > 0)
+                    .filter(rule -> all
+                            || rule.path("approvers").asInt() > 0
+                            || rule.path("builtIn").asInt() > 0)
                     .toList();
             TextTable table = new TextTable("OPERATION", "APPROVALS", "CHANGE");
             rules.forEach(rule -> table.row(
                     rule.path("operation").asText(),
-                    rule.path("approvers").asText(),
+                    approvals(rule),
                     rule.path("title").asText()));
             print(
                     found,
-                    () -> rules.isEmpty() ? "No change needs approval." + System.lineSeparator() : table.toString());
+                    () -> table + System.lineSeparator()
+                            + "Changes that could avoid these rules or separation of duties, such as some new operator certificates, also need approval."
+                            + System.lineSeparator());
             return ExitCode.OK;
+        }
+
+        private static String approvals(JsonNode rule) {
+            int builtIn = rule.path("builtIn").asInt();
+            return builtIn > rule.path("approvers").asInt()
+                    ? builtIn + " (built in)"
+                    : rule.path("approvers").asText();
         }
     }
 

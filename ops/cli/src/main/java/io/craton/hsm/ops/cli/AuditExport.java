@@ -106,7 +106,7 @@ final class AuditExport extends AdminCommand {
     }
 
     private static CliException cannotWrite(IOException e) {
-        return new CliException(ExitCode.FAILED, "cannot write: " + e);
+        return new CliException(ExitCode.FAILED, "cannot write: " + FileErrors.describe(e));
     }
 
     private static ObjectNode document(List<AuditCopy> copies) {

@@ -40,7 +40,7 @@ final class AuditProofs {
             } catch (AuditLogException e) {
                 throw new CliException(ExitCode.FAILED, String.valueOf(e.getMessage()));
             } catch (IOException e) {
-                throw new CliException(ExitCode.FAILED, "cannot read: " + e);
+                throw new CliException(ExitCode.FAILED, "cannot read: " + FileErrors.describe(e));
             }
         }
     }
@@ -122,7 +122,7 @@ final class AuditProofs {
             } catch (CorruptRecordException e) {
                 throw new CliException(ExitCode.FAILED, "invalid proof: " + e.getMessage());
             } catch (IOException e) {
-                throw new CliException(ExitCode.FAILED, "cannot read: " + e);
+                throw new CliException(ExitCode.FAILED, "cannot read: " + FileErrors.describe(e));
             }
         }
 

@@ -125,7 +125,7 @@ final class AuditSearch extends AdminCommand {
                 write(format);
             }
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "cannot read or write: " + e);
+            throw new CliException(ExitCode.FAILED, "cannot read or write: " + FileErrors.describe(e));
         }
         gaps.forEach(this::note);
         return allAnswered ? ExitCode.OK : ExitCode.UNAVAILABLE;

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.audit.Finding;
+import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.ops.audit.Verification;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +29,8 @@ final class AuditVerify extends AdminCommand {
             arity = "1..*",
             paramLabel = "FILE",
             description =
-                    "Audit log and audit tree files of any nodes (plain or compressed), or directories that contain them.")
+                    "Audit log and audit tree files of any nodes (plain or compressed), directories that contain them,"
+                            + " or the directory of 'audit export' or 'key usage --copy'.")
     private List<Path> files = List.of();
 
     @Option(
@@ -39,25 +42,46 @@ final class AuditVerify extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
+        List<NoteKey> keys;
         Verification.Result result;
         try {
-            result = new Verification(
-                            keyFile == null ? List.of() : NodeKeys.read(keyFile),
-                            records -> progress(records + " records read..."))
-                    .check(files);
+            keys = keyFile == null ? List.of() : NodeKeys.read(keyFile);
+            result = new Verification(keys, records -> progress(records + " records read...")).check(files);
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "cannot read: " + e);
+            throw new CliException(ExitCode.FAILED, "cannot read: " + FileErrors.describe(e));
         }
-        print(document(result), () -> table(result));
+        print(
+                document(result),
+                () -> (result.logs().isEmpty() ? "" : table(result) + System.lineSeparator())
+                        + verdict(result, keys)
+                        + System.lineSeparator());
         result.findings().forEach(finding -> note(finding.toString()));
         if (result.found() > result.findings().size()) {
             note("and " + (result.found() - result.findings().size()) + " more");
         }
         result.others().forEach(file -> note(file + ": not an audit log"));
-        if (keyFile == null) {
+        if (result.logs().isEmpty()) {
+            note("No audit records were found. Specify the directory that 'audit export' has written.");
+        } else if (keyFile == null) {
             note("Signatures were not verified: specify --keys.");
         }
         return result.isWhole() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Claims only what was checked: anyone can compute a hash chain, or a tree without signatures. */
+    private static String verdict(Verification.Result result, List<NoteKey> keys) {
+        if (!result.isWhole()) {
+            return "VERIFICATION FAILED.";
+        }
+        String records =
+                result.logs().stream().mapToLong(Verification.Log::records).sum() + " records of "
+                        + result.logs().stream().map(Verification.Log::node).collect(Collectors.joining(", "));
+        if (keys.isEmpty() || result.head().isEmpty()) {
+            return "Consistent, but not verified against signatures: " + records + " match their hash chains."
+                    + (keys.isEmpty() ? "" : " The files contain no signed audit tree.");
+        }
+        return "Verified: " + records + " match their hash chains and, as far as they are anchored, the audit tree,"
+                + " which " + result.head().get().signers(keys).size() + " of " + keys.size() + " nodes have signed.";
     }
 
     private static ObjectNode document(Verification.Result result) {

@@ -186,8 +186,7 @@ record ConnectionSettings(List<String> endpoints, Path authorities, Optional<Cli
             }
             return Files.readAllLines(file);
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE, file + " cannot be read: " + e.getClass().getSimpleName());
+            throw new CliException(ExitCode.USAGE, file + " cannot be read: " + FileErrors.reason(e));
         }
     }
 

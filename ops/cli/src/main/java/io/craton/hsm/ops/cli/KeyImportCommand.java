@@ -72,8 +72,7 @@ final class KeyImportCommand extends AdminCommand {
             }
             return text;
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE, "cannot read " + file + ": " + e.getClass().getSimpleName());
+            throw new CliException(ExitCode.USAGE, "cannot read " + file + ": " + FileErrors.reason(e));
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }

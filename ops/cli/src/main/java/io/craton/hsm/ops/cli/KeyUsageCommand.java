@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
             "Show who used a key, from the audit logs of all nodes. The default period is the last 30 days. Renamed"
                     + " and destroyed keys are included. No PIN is needed.",
             "Exits with code " + ExitCode.UNAVAILABLE + " if a node did not answer, and with code " + ExitCode.FAILED
-                    + " if records are missing for another reason or verification fails."
+                    + " if records are missing for another reason, no record names the key, the logs begin after"
+                    + " the period, or verification fails."
         },
         footer = {
             "",

@@ -2,7 +2,9 @@ package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A key usage report for the terminal. */
@@ -12,11 +14,13 @@ final class KeyUsageText {
     static String of(JsonNode report) {
         List<String> head = new ArrayList<>();
         head.add("Period: " + time(report.path("since")) + " to " + time(report.path("until")) + " UTC");
-        report.path("keys").forEach(key -> head.add(key(key)));
+        head.addAll(keys(report));
         head.add("");
-        String uses = report.path("uses").isEmpty()
-                ? lines(List.of("The audit logs show no use of this key in the period."))
-                : table(report.path("uses"));
+        report.path("warnings").forEach(warning -> head.addAll(List.of("WARNING: " + warning.asText(), "")));
+        String none = report.path("conclusive").asBoolean()
+                ? "The audit logs show no use of this key in the period."
+                : "The audit logs cannot tell whether this key was used in the period.";
+        String uses = report.path("uses").isEmpty() ? lines(List.of(none)) : table(report.path("uses"));
         return lines(head) + uses + lines(sources(report));
     }
 
@@ -31,6 +35,23 @@ final class KeyUsageText {
         return warnings;
     }
 
+    /** Objects that differ only in their handles share a line. */
+    private static List<String> keys(JsonNode report) {
+        Map<String, List<String>> handles = new LinkedHashMap<>();
+        report.path("keys")
+                .forEach(key -> handles.computeIfAbsent(key(key), _ -> new ArrayList<>())
+                        .add(key.path("handle").asText()));
+        return handles.entrySet().stream()
+                .map(key -> key.getKey() + ", " + handles(key.getValue()))
+                .toList();
+    }
+
+    private static String handles(List<String> handles) {
+        return handles.size() == 1
+                ? "handle " + handles.getFirst()
+                : "handles " + String.join(", ", handles) + " (one for each object, such as the halves of a key pair)";
+    }
+
     private static String key(JsonNode key) {
         String labels = ClusterText.stream(key.path("labels"))
                 .map(label -> '"' + label.asText() + '"')
@@ -38,9 +59,8 @@ final class KeyUsageText {
         String id = key.path("id").asText();
         return "Key:    " + (labels.isEmpty() ? "no label" : labels) + " in token \""
                 + key.path("token").asText()
-                + "\" (slot " + key.path("slot").asText() + ", handle "
-                + key.path("handle").asText()
-                + (id.isEmpty() ? "" : ", ID " + id) + (key.path("destroyed").asBoolean() ? ", destroyed)" : ")");
+                + "\" (slot " + key.path("slot").asText() + ")" + (id.isEmpty() ? "" : ", ID " + id)
+                + (key.path("destroyed").asBoolean() ? ", destroyed" : "");
     }
 
     private static String table(JsonNode uses) {
@@ -72,6 +92,9 @@ final class KeyUsageText {
             lines.add("Verified: " + verification.path("records").asLong() + " records match their hash chains and"
                     + " the audit tree, which " + verification.path("signers").asInt() + " of "
                     + verification.path("keys").asInt() + " nodes have signed.");
+            if (!report.path("warnings").isEmpty()) {
+                lines.add("This verifies only the records that exist. See the WARNING above.");
+            }
         } else if (!verification.isMissingNode()) {
             lines.add("VERIFICATION FAILED. Do not rely on this report.");
         }

@@ -146,7 +146,7 @@ final class LoginCommand extends AdminCommand {
 
     private JsonNode firstFactor(AdminClient client, String operator) throws CliException {
         String providerName = providerName(client, "providers");
-        char[] password = SecretSource.read(passwordFile, "Password");
+        char[] password = SecretSource.read(passwordFile, "Password", "--password-file");
         try (RequestBody body = new RequestBody()) {
             body.put("provider", providerName).put("name", operator).secret("password", password);
             return client.send(AdminOperation.SIGN_IN_PASSWORD, body);
@@ -170,7 +170,7 @@ final class LoginCommand extends AdminCommand {
                                 .asText());
             }
         }
-        char[] code = SecretSource.read(codeFile, "One-time code");
+        char[] code = SecretSource.read(codeFile, "One-time code", "--code-file");
         try (RequestBody body = new RequestBody()) {
             return client.send(
                     AdminOperation.SIGN_IN_CODE, body.put("pending", pending).secret("code", code));

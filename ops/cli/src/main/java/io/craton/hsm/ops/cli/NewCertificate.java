@@ -149,7 +149,7 @@ final class NewCertificate {
 
     private byte[] pkcs12(String name, KeyPair keys, byte[] certificate)
             throws CliException, IOException, GeneralSecurityException {
-        char[] password = SecretSource.readNew(passwordFile, "Password of the PKCS#12 file");
+        char[] password = SecretSource.readNew(passwordFile, "Password of the PKCS#12 file", "--password-file");
         try {
             if (password.length < MIN_PASSWORD_LENGTH) {
                 throw new CliException(

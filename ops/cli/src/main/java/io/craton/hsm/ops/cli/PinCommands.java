@@ -37,10 +37,10 @@ final class PinCommands {
         @Override
         public Integer call() throws CliException {
             int slot = token.slot(client());
-            char[] soPin = SecretSource.read(soPinFile, "SO PIN");
+            char[] soPin = SecretSource.read(soPinFile, "SO PIN", "--so-pin-file");
             char[] newPin = {};
             try (RequestBody body = new RequestBody()) {
-                newPin = SecretSource.readNew(newPinFile, "New user PIN");
+                newPin = SecretSource.readNew(newPinFile, "New user PIN", "--new-pin-file");
                 body.secret("soPin", soPin).secret("newPin", newPin);
                 return done(send(body, slot), "User PIN set for the token in slot " + slot + ".");
             } finally {

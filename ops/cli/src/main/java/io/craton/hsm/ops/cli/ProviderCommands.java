@@ -86,7 +86,7 @@ final class ProviderCommands {
             }
             AdminClient client = client();
             char[] secret = secretFile != null || find(client, name).isEmpty()
-                    ? SecretSource.read(secretFile, secretName)
+                    ? SecretSource.read(secretFile, secretName, "--secret-file")
                     : new char[0];
             try {
                 if (!noTest) {

@@ -37,8 +37,7 @@ record SavedSignIn(Path file) {
                             ? new Token(text.substring(0, text.length() - CERTIFICATE.length()), true)
                             : new Token(text, false));
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE, file + " cannot be read: " + e.getClass().getSimpleName());
+            throw new CliException(ExitCode.USAGE, file + " cannot be read: " + FileErrors.reason(e));
         }
     }
 

@@ -30,10 +30,11 @@ public final class SecretSource {
      *
      * @param from a file, {@code -} for a line of standard input, {@code fd:N}, or null to prompt
      * @param name the name of the secret in the prompt and in error messages
+     * @param option the option that sets {@code from}
      */
-    public static char[] read(@Nullable String from, String name) throws CliException {
+    public static char[] read(@Nullable String from, String name, String option) throws CliException {
         if (from == null) {
-            return prompt(name);
+            return prompt(name, option);
         }
         byte[] bytes = {};
         try {
@@ -52,23 +53,21 @@ public final class SecretSource {
             }
             return decoded(bytes, name);
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    name + " cannot be read from " + from + ": " + e.getClass().getSimpleName());
+            throw new CliException(ExitCode.USAGE, name + " cannot be read from " + from + ": " + FileErrors.reason(e));
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }
     }
 
     /** As {@link #read}, but a prompt asks twice, because a mistyped new secret would be lost. */
-    static char[] readNew(@Nullable String from, String name) throws CliException {
-        char[] first = read(from, name);
+    static char[] readNew(@Nullable String from, String name, String option) throws CliException {
+        char[] first = read(from, name, option);
         if (from != null) {
             return first;
         }
         char[] second = {};
         try {
-            second = prompt(name + " (again)");
+            second = prompt(name + " (again)", option);
             if (!Arrays.equals(first, second)) {
                 throw new CliException(ExitCode.USAGE, "the two entries differ");
             }
@@ -79,13 +78,11 @@ public final class SecretSource {
         }
     }
 
-    private static char[] prompt(String name) throws CliException {
+    private static char[] prompt(String name, String option) throws CliException {
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    name
-                            + " is required, but there is no terminal to prompt on: use the corresponding --*-file option");
+                    ExitCode.USAGE, name + " is required, but there is no terminal to prompt on: use " + option);
         }
         char[] typed = console.readPassword("%s: ", name);
         if (typed == null || typed.length == 0) {

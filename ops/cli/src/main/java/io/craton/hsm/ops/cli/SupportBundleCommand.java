@@ -56,7 +56,7 @@ final class SupportBundleCommand extends AdminCommand {
         try {
             PrivateFile.replace(target, out -> collect(settings, token, manifest, out));
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "cannot write " + target + ": " + e);
+            throw new CliException(ExitCode.FAILED, "cannot write " + target + ": " + FileErrors.reason(e));
         }
         ObjectNode document = manifest.document().put("file", target.toString());
         print(document, () -> manifest.summary() + PlainText.of("Created " + target + ".") + System.lineSeparator());

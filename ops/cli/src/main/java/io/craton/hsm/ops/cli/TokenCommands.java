@@ -38,8 +38,8 @@ final class TokenCommands {
         private @Nullable String userPinFile;
 
         void addTo(RequestBody body) throws CliException {
-            add(body, "soPin", SecretSource.readNew(soPinFile, "New SO PIN"));
-            add(body, "userPin", SecretSource.readNew(userPinFile, "New user PIN"));
+            add(body, "soPin", SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
+            add(body, "userPin", SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"));
         }
     }
 
@@ -188,7 +188,9 @@ final class TokenCommands {
                 add(
                         body,
                         "soPin",
-                        exists ? SecretSource.read(soPinFile, "SO PIN") : SecretSource.readNew(soPinFile, "SO PIN"));
+                        exists
+                                ? SecretSource.read(soPinFile, "SO PIN", "--so-pin-file")
+                                : SecretSource.readNew(soPinFile, "SO PIN", "--so-pin-file"));
                 progress("Initialising the token in slot " + slot + "...");
                 return done(
                         client.send(AdminOperation.TOKEN_INIT, body, slot),

@@ -56,7 +56,7 @@ class TokenLogin extends TokenOption {
         int slot = slot(client);
         try (RequestBody body = new RequestBody()) {
             if (needsPin()) {
-                char[] pin = SecretSource.read(pinFile, "User PIN");
+                char[] pin = SecretSource.read(pinFile, "User PIN", "--pin-file");
                 body.secret("pin", pin);
                 Arrays.fill(pin, '\0');
             }

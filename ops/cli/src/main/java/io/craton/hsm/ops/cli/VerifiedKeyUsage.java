@@ -59,7 +59,7 @@ final class VerifiedKeyUsage {
                 }
             }
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "cannot read or write: " + e);
+            throw new CliException(ExitCode.FAILED, "cannot read or write: " + FileErrors.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CliException(ExitCode.FAILED, "interrupted");

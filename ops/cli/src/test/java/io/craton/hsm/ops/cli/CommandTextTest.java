@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.ops.program.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,7 @@ class CommandTextTest {
     void aPinIsTheFirstLineOfItsFile(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("pin"), "12é4\r\nnot this");
 
-        assertThat(SecretSource.read(file.toString(), "PIN")).isEqualTo("12é4".toCharArray());
+        assertThat(SecretSource.read(file.toString(), "PIN", "--pin-file")).isEqualTo("12é4".toCharArray());
     }
 
     @Test
@@ -63,11 +65,45 @@ class CommandTextTest {
         Path tooLong = Files.writeString(directory.resolve("long"), "1".repeat(1_025));
         Path longest = Files.writeString(directory.resolve("longest"), "1".repeat(1_024));
 
-        assertThat(SecretSource.read(longest.toString(), "PIN")).hasSize(1_024);
-        assertThat(catchThrowableOfType(CliException.class, () -> SecretSource.read(empty.toString(), "PIN"))
+        assertThat(SecretSource.read(longest.toString(), "PIN", "--pin-file")).hasSize(1_024);
+        assertThat(catchThrowableOfType(
+                                CliException.class, () -> SecretSource.read(empty.toString(), "PIN", "--pin-file"))
                         .exitCode())
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(catchThrowableOfType(CliException.class, () -> SecretSource.read(tooLong.toString(), "PIN")))
+        assertThat(catchThrowableOfType(
+                        CliException.class, () -> SecretSource.read(tooLong.toString(), "PIN", "--pin-file")))
                 .hasMessageContaining("1024");
+    }
+
+    @Test
+    void saysInWordsThatAFileIsMissing(@TempDir Path directory) {
+        String missing = directory.resolve("missing").toString();
+
+        assertThat(catchThrowableOfType(CliException.class, () -> SecretSource.read(missing, "PIN", "--pin-file")))
+                .hasMessageEndingWith(missing + ": no such file or directory");
+    }
+
+    @Test
+    void aUsageReportMergesAKeyPairAndGivesNoAllClearAfterAWarning() throws Exception {
+        String text = KeyUsageText.of(JSON.readTree("""
+                {"conclusive": false, "warnings": ["The period is not covered."], "uses": [], "keys": [
+                  {"slot": 0, "token": "web", "handle": "1", "labels": ["tls"]},
+                  {"slot": 0, "token": "web", "handle": "2", "labels": ["tls"]}]}"""));
+
+        assertThat(text)
+                .containsOnlyOnce("Key:")
+                .contains("handles 1, 2", "WARNING: The period is not covered.", "cannot tell")
+                .doesNotContain("no use");
+    }
+
+    @Test
+    void auditVerifySaysThatADirectoryHasNoRecords(@TempDir Path empty) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+
+        int exitCode = AdminCli.commandLine().setOut(out).setErr(out).execute("audit", "verify", empty.toString());
+
+        assertThat(exitCode).isEqualTo(ExitCode.FAILED);
+        assertThat(text.toString()).contains("VERIFICATION FAILED", "No audit records were found");
     }
 }

@@ -24,6 +24,7 @@ import io.craton.hsm.ops.metrics.PrometheusExporter;
 import io.craton.hsm.ops.metrics.Readings;
 import io.craton.hsm.ops.metrics.SlotReadings;
 import io.craton.hsm.ops.operators.CertificateProvider;
+import io.craton.hsm.ops.operators.HandshakeTrust;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.SignInCount;
 import io.craton.hsm.ops.program.ProgramVersion;
@@ -69,7 +70,7 @@ final class AdminEndpoint implements AutoCloseable {
         try (CloseStack started = new CloseStack()) {
             OperatorSettingsService settings = node.operatorSettings().orElseThrow();
             CertificateProvider provider = CertificateProvider.of(admin, settings);
-            tls.alsoTrust(settings.certificates()::isEnrolled);
+            tls.alsoTrust(new HandshakeTrust(settings.certificates(), System::nanoTime));
             CertificateGate certificates =
                     new CertificateGate(() -> provider.under(settings.current()), node::operators);
             SessionGate gate = new SessionGate(node::operators, certificates);

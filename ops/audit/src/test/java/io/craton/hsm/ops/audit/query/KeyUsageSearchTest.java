@@ -153,6 +153,33 @@ class KeyUsageSearchTest {
         assertThat(uses(label)).containsExactly("web Sign 1/1");
     }
 
+    private KeyUsageDocument document(String label) {
+        return KeyUsageDocument.of(report(query(label)), Optional.empty());
+    }
+
+    @Test
+    void aLabelThatNoRecordNamesIsNoAllClear() {
+        sign("n1", 500, WEB, 14, "tls");
+        sign("n1", 20_000, WEB, 14, "tls");
+        assertThat(document("tls").complete()).isTrue();
+        assertThat(document("tls").warnings()).isEmpty();
+        assertThat(document("tlss").complete()).isFalse();
+        assertThat(document("tlss").warnings()).singleElement().asString().contains("names such a key");
+    }
+
+    @Test
+    void warnsIfTheLogsBeginAfterTheStartOfThePeriod() {
+        sign("n1", 20_000, WEB, 14, "tls");
+        assertThat(document("tls").complete()).isFalse();
+        assertThat(document("tls").warnings()).singleElement().asString().startsWith("The period is not covered");
+        sign("n2", 2_000, WEB, 14, "tls");
+        assertThat(document("tls").complete()).isTrue();
+        assertThat(document("tls").warnings())
+                .singleElement()
+                .asString()
+                .contains("not fully covered", "n1 at", "n2 at");
+    }
+
     @Test
     void saysWhatIsMissing() throws IOException {
         sign("n1", 1_500, WEB, 14, "release");

@@ -105,7 +105,7 @@ public final class OperatorCertificateCommand extends FilesCommand {
     }
 
     private char[] password() throws CliException {
-        char[] password = SecretSource.read(passwordFile, "The password of the PKCS#12 file");
+        char[] password = SecretSource.read(passwordFile, "The password of the PKCS#12 file", "--password-file");
         if (password.length < MIN_PASSWORD_LENGTH) {
             Arrays.fill(password, '\0');
             throw usage("the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
