@@ -28,7 +28,7 @@ class ManualPageTest {
         }
         command.subcommands()
                 .forEach((typed, subcommand) ->
-                        assertThat(subcommand.getCommandName()).isEqualTo(typed));
+                        assertThat(subcommand.getCommandSpec().names()).contains(typed));
         ManualPage.subcommands(command).forEach(ManualPageTest::check);
     }
 
