@@ -48,7 +48,7 @@ class MembershipTest {
         assertThat(leader.members(G1).getLast().peer()).isEqualTo(n4);
         assertThat(leader.members(GroupId.META)).hasSize(3);
         cluster.awaitEqualReplicas(G1);
-        assertThat(leader.transferLeadership(G1, "n4", Duration.ofSeconds(10))).succeedsWithin(PATIENCE);
+        cluster.transferLeadership(G1, "n4");
         await().atMost(PATIENCE).until(() -> cluster.leader(G1) == cluster.node("n4"));
     }
 

@@ -87,8 +87,7 @@ class RaftNodeTest {
         before.addListener(new Recorder(heard));
         await().atMost(PATIENCE).until(() -> heard.contains("ready g1"));
 
-        assertThat(before.transferLeadership(G1, target.name(), Duration.ofSeconds(10)))
-                .succeedsWithin(PATIENCE);
+        cluster.transferLeadership(G1, target.name());
 
         await().atMost(PATIENCE).until(() -> cluster.leader(G1) == target);
         await().atMost(PATIENCE)

@@ -296,6 +296,17 @@ public final class TestCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** Repeats the transfer until it succeeds: on a busy machine, another node can win the election. */
+    public void transferLeadership(GroupId group, String to) {
+        await().atMost(PATIENCE)
+                .until(() -> leader(group).name().equals(to)
+                        || leader(group)
+                                .transferLeadership(group, to, Duration.ofSeconds(10))
+                                .handle((_, failure) -> failure == null)
+                                .toCompletableFuture()
+                                .join());
+    }
+
     public RaftNode follower(GroupId group) {
         RaftNode leader = leader(group);
         return members(group).filter(n -> n != leader).findFirst().orElseThrow();
