@@ -9,27 +9,19 @@ import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.NodeFacts;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.admin.QuestionActor;
-import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.downing.LeaseSetup;
-import io.craton.hsm.actors.journal.PersistedType;
-import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.actors.usage.KeyUseCollector;
-import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.state.OperatorState;
-import io.craton.hsm.auth.state.SignInEvent;
-import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.keyring.ClusterKeyEvent;
-import io.craton.hsm.core.keyring.ClusterKeys;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -47,15 +39,12 @@ import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.keyring.AgreedJournal;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
-import io.craton.hsm.ops.operators.FormerTotpSeals;
-import io.craton.hsm.ops.operators.OperatorCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
@@ -71,8 +60,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
@@ -82,20 +69,6 @@ import org.jspecify.annotations.Nullable;
  * and can be restarted on the same Raft node. Thread-safe.
  */
 final class ServingParts implements AutoCloseable {
-    /** The replicated states other than tokens. */
-    static final List<AgreedKind<?, ?>> AGREED = List.of(
-            AgreedOperators.KIND,
-            AgreedSettings.KIND,
-            OperatorCertificateService.KIND,
-            ClusterUpgrade.KIND,
-            KeyReplacement.KIND,
-            Leaving.KIND,
-            DowningLeases.KIND,
-            SharedAlerts.KIND,
-            AuditTreeUpdater.KIND,
-            ApplicationService.KIND,
-            AgreedApprovals.KIND);
-
     private final CryptoModule crypto;
     private final NodeSystem system;
     private final HsmNode node;
@@ -172,7 +145,7 @@ final class ServingParts implements AutoCloseable {
             NodeSystem system = started.add(NodeSystem.start(
                     settings,
                     new RaftJournalSetup(raft, name -> address(settings, name)),
-                    sealing(clusterKey, level::get),
+                    ClusterStates.sealing(clusterKey, level::get),
                     leases));
             RaftConsensus consensus = new RaftConsensus(
                     raft,
@@ -192,7 +165,7 @@ final class ServingParts implements AutoCloseable {
                     level::get));
             ClusterAdmin admin = started.add(node.startAdmin(system, consensus, facts, Clock.systemUTC()));
             audit.cluster().connect(QuestionActor.start(system, admin::lastKnown, level::get, audit.cluster()::answer));
-            AgreedStates agreed = started.add(AgreedStates.start(system, consensus, AGREED));
+            AgreedStates agreed = started.add(AgreedStates.start(system, consensus, ClusterStates.AGREED));
             leases.agreeIn(agreed.state(DowningLeases.KIND));
             AgreedOperators operators = new AgreedOperators(agreed.state(AgreedOperators.KIND));
             Following certificateChanges = started.add(foundation
@@ -226,7 +199,7 @@ final class ServingParts implements AutoCloseable {
                             raft,
                             JournalRouter.get(Adapter.toClassic(system.system())),
                             node.sealing(),
-                            journals(agreed, clusterKey),
+                            ClusterStates.journals(agreed, clusterKey),
                             clusterKey,
                             admin::lastKnown)));
             ApprovalService approvals = started.add(new ApprovalService(
@@ -269,16 +242,6 @@ final class ServingParts implements AutoCloseable {
         }
     }
 
-    /** Binds the states and events of all agreed kinds to the serializer that seals them. */
-    static SealingSetup sealing(ClusterKey clusterKey, Supplier<ClusterLevel> level) {
-        return new SealingSetup(
-                clusterKey,
-                level,
-                AGREED.stream()
-                        .flatMap(kind -> Stream.of(kind.stateType(), kind.eventType()))
-                        .toArray(PersistedType<?>[]::new));
-    }
-
     private static GatewaySettings gateway(
             NodeConfiguration.Gateway configured, NodeCertificates certificates, String node) {
         return GatewaySettings.of(configured.socket(), node)
@@ -291,53 +254,6 @@ final class ServingParts implements AutoCloseable {
                                 network.port(),
                                 certificates.gateway().orElseThrow(),
                                 network.maxConnections())));
-    }
-
-    /** The agreed states, each with a no-op event. */
-    private static List<AgreedJournal<?, ?>> journals(AgreedStates agreed, ClusterKey clusterKey) {
-        return List.of(
-                new AgreedJournal<>(
-                        agreed.state(AgreedOperators.KIND),
-                        AgreedOperators.KIND,
-                        new FormerTotpSeals(clusterKey)::again,
-                        _ -> new SignInEvent.PendingDropped(List.of())),
-                AgreedSettings.journal(agreed, clusterKey),
-                OperatorCertificateService.journal(agreed),
-                new AgreedJournal<>(
-                        agreed.state(ClusterUpgrade.KIND),
-                        ClusterUpgrade.KIND,
-                        _ -> List.of(),
-                        level -> new ClusterLevel.Raised(level.level())),
-                new AgreedJournal<>(
-                        agreed.state(KeyReplacement.KIND),
-                        KeyReplacement.KIND,
-                        _ -> List.of(),
-                        ServingParts::noOpKeyEvent),
-                new AgreedJournal<>(
-                        agreed.state(SharedAlerts.KIND), SharedAlerts.KIND, _ -> List.of(), SharedAlerts::noChange),
-                new AgreedJournal<>(
-                        agreed.state(Leaving.KIND), Leaving.KIND, _ -> List.of(), _ -> new LeavingEvent.Gone("")),
-                new AgreedJournal<>(
-                        agreed.state(AuditTreeUpdater.KIND),
-                        AuditTreeUpdater.KIND,
-                        _ -> List.of(),
-                        _ -> new AuditTreeEvent.Renewed("")),
-                new AgreedJournal<>(
-                        agreed.state(ApplicationService.KIND),
-                        ApplicationService.KIND,
-                        _ -> List.of(),
-                        _ -> new ApplicationEvent.Renewed()),
-                new AgreedJournal<>(
-                        agreed.state(AgreedApprovals.KIND),
-                        AgreedApprovals.KIND,
-                        _ -> List.of(),
-                        _ -> new ApprovalEvent.Forgotten(List.of())));
-    }
-
-    /** A no-op event: it repeats that a node has stored the active key. */
-    private static ClusterKeyEvent noOpKeyEvent(ClusterKeys keys) {
-        ClusterKeys.Added active = keys.active().orElseThrow();
-        return new ClusterKeyEvent.Stored(active.id(), active.storedBy().first());
     }
 
     /** Waits up to {@code timeout} for every token to respond, and returns whether all did. */

@@ -74,7 +74,7 @@ class PersistedTypesTest {
                                 TestAuthority.create(directory, "nodes").issue("n1")),
                         KeyPolicy.STRICT,
                         6),
-                ServingParts.sealing(
+                ClusterStates.sealing(
                         ClusterKey.of(new byte[ClusterKey.BYTES]), () -> new ClusterLevel(BuildLevel.get())),
                 new LeaseSetup());
         serialization = SerializationExtension.get(system.system());
@@ -105,7 +105,7 @@ class PersistedTypesTest {
 
     @Test
     void restoresAStateAndAnEventOfEveryAgreedKind() {
-        for (AgreedKind<?, ?> kind : ServingParts.AGREED) {
+        for (AgreedKind<?, ?> kind : ClusterStates.AGREED) {
             assertRestored(kind.blank(), kind.stateType());
             assertThat(EVENTS)
                     .as("the sample event of the kind %s", kind.name())
@@ -126,7 +126,7 @@ class PersistedTypesTest {
     }
 
     private static Stream<PersistedType<?>> agreedTypes() {
-        return ServingParts.AGREED.stream().flatMap(kind -> Stream.of(kind.stateType(), kind.eventType()));
+        return ClusterStates.AGREED.stream().flatMap(kind -> Stream.of(kind.stateType(), kind.eventType()));
     }
 
     private static Stream<Class<?>> concreteClasses(Class<?> type) {

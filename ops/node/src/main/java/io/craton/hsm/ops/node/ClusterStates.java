@@ -1,0 +1,106 @@
+package io.craton.hsm.ops.node;
+
+import io.craton.hsm.actors.agreed.AgreedKind;
+import io.craton.hsm.actors.agreed.AgreedStates;
+import io.craton.hsm.actors.downing.DowningLeases;
+import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.actors.journal.SealingSetup;
+import io.craton.hsm.auth.approval.ApprovalEvent;
+import io.craton.hsm.auth.state.SignInEvent;
+import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.audit.AuditTreeEvent;
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.keyring.ClusterKeyEvent;
+import io.craton.hsm.core.keyring.ClusterKeys;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.ops.alerts.SharedAlerts;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.approvals.AgreedApprovals;
+import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.ops.keyring.AgreedJournal;
+import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.members.Leaving;
+import io.craton.hsm.ops.members.LeavingEvent;
+import io.craton.hsm.ops.operators.AgreedOperators;
+import io.craton.hsm.ops.operators.AgreedSettings;
+import io.craton.hsm.ops.operators.FormerTotpSeals;
+import io.craton.hsm.ops.operators.OperatorCertificateService;
+import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The replicated states other than tokens. */
+final class ClusterStates {
+    static final List<AgreedKind<?, ?>> AGREED = List.of(
+            AgreedOperators.KIND,
+            AgreedSettings.KIND,
+            OperatorCertificateService.KIND,
+            ClusterUpgrade.KIND,
+            KeyReplacement.KIND,
+            Leaving.KIND,
+            DowningLeases.KIND,
+            SharedAlerts.KIND,
+            AuditTreeUpdater.KIND,
+            ApplicationService.KIND,
+            AgreedApprovals.KIND);
+
+    private ClusterStates() {}
+
+    /** Binds the states and events of all agreed kinds to the serializer that seals them. */
+    static SealingSetup sealing(ClusterKey clusterKey, Supplier<ClusterLevel> level) {
+        return new SealingSetup(
+                clusterKey,
+                level,
+                AGREED.stream()
+                        .flatMap(kind -> Stream.of(kind.stateType(), kind.eventType()))
+                        .toArray(PersistedType<?>[]::new));
+    }
+
+    /** The agreed states, each with a no-op event. */
+    static List<AgreedJournal<?, ?>> journals(AgreedStates agreed, ClusterKey clusterKey) {
+        return List.of(
+                new AgreedJournal<>(
+                        agreed.state(AgreedOperators.KIND),
+                        AgreedOperators.KIND,
+                        new FormerTotpSeals(clusterKey)::again,
+                        _ -> new SignInEvent.PendingDropped(List.of())),
+                AgreedSettings.journal(agreed, clusterKey),
+                OperatorCertificateService.journal(agreed),
+                new AgreedJournal<>(
+                        agreed.state(ClusterUpgrade.KIND),
+                        ClusterUpgrade.KIND,
+                        _ -> List.of(),
+                        level -> new ClusterLevel.Raised(level.level())),
+                new AgreedJournal<>(
+                        agreed.state(KeyReplacement.KIND),
+                        KeyReplacement.KIND,
+                        _ -> List.of(),
+                        ClusterStates::noOpKeyEvent),
+                new AgreedJournal<>(
+                        agreed.state(SharedAlerts.KIND), SharedAlerts.KIND, _ -> List.of(), SharedAlerts::noChange),
+                new AgreedJournal<>(
+                        agreed.state(Leaving.KIND), Leaving.KIND, _ -> List.of(), _ -> new LeavingEvent.Gone("")),
+                new AgreedJournal<>(
+                        agreed.state(AuditTreeUpdater.KIND),
+                        AuditTreeUpdater.KIND,
+                        _ -> List.of(),
+                        _ -> new AuditTreeEvent.Renewed("")),
+                new AgreedJournal<>(
+                        agreed.state(ApplicationService.KIND),
+                        ApplicationService.KIND,
+                        _ -> List.of(),
+                        _ -> new ApplicationEvent.Renewed()),
+                new AgreedJournal<>(
+                        agreed.state(AgreedApprovals.KIND),
+                        AgreedApprovals.KIND,
+                        _ -> List.of(),
+                        _ -> new ApprovalEvent.Forgotten(List.of())));
+    }
+
+    /** A no-op event: it repeats that a node has stored the active key. */
+    private static ClusterKeyEvent noOpKeyEvent(ClusterKeys keys) {
+        ClusterKeys.Added active = keys.active().orElseThrow();
+        return new ClusterKeyEvent.Stored(active.id(), active.storedBy().first());
+    }
+}
