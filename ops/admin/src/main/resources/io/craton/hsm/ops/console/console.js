@@ -220,6 +220,8 @@ function shortcut(event) {
 
 on("keydown", "body:not(.alone)", (_, event) => {
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
+  // For a moment after a dialog has closed, its hidden field still has the focus.
+  const isTyping = event.target.matches("input, select, textarea") && event.target.checkVisibility();
   const menu = event.target.closest("[popover]");
   if (menu && (event.key === "ArrowDown" || event.key === "ArrowUp")) {
     const items = visible(menu, "a, button, input");
@@ -228,7 +230,7 @@ on("keydown", "body:not(.alone)", (_, event) => {
   } else if (event.key === "Escape" && byId("nav").classList.contains("open")) {
     showNavigation(false);
     byId("menu").focus();
-  } else if (!menu && !event.target.matches("input, select, textarea") && !localStorage.getItem("no-shortcuts")) {
+  } else if (!menu && !isTyping && !localStorage.getItem("no-shortcuts")) {
     shortcut(event);
   }
 });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +103,8 @@ class CommandLineIT {
                 awaitQuorum(command);
             } else if (command.matches("(audit search|key usage) .*")) {
                 admin.doneWhenAvailable(filled(command));
+            } else if (command.startsWith("operator reset-second-factor")) {
+                ends(ExitCode.APPROVAL_PENDING, command); // the shared cluster has a rule for it
             } else {
                 admin.done(filled(command));
             }

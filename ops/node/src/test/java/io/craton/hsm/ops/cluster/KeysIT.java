@@ -63,7 +63,7 @@ class KeysIT {
         }
 
         awaitUses(cluster, admin, 3);
-        assertThat(admin.done("key busiest --limit 100")).containsPattern("keys-uses +\\d+ ");
+        assertThat(admin.done("key busiest --limit 100")).containsPattern(cluster.token() + " +\\d+ ");
         AdminProgram.Ended unconfirmed = admin.run("key destroy counted" + login(cluster));
         assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(unconfirmed.err())
