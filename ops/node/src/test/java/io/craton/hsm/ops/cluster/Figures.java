@@ -131,9 +131,24 @@ final class Figures implements AutoCloseable {
                                 .singleElement()
                                 .satisfies(one ->
                                         assertThat(one.path("done").asLong()).isEqualTo(signatures))));
-        assertThat(console("/mechanisms"))
-                .containsPattern("(?s)row\">ECDSA</th>\\s*<td data-label=\"Operation\">[Ss]ign</td>.*?Succeeded\">"
-                        + signatures + "</td>");
+        // The console adds up the operations of a mechanism.
+        Awaitility.await().atMost(DEADLINE).untilAsserted(() -> {
+            long all = api.get("/api/v1/mechanisms")
+                    .at("/mechanisms")
+                    .valueStream()
+                    .filter(each -> each.path("name").asText().equals("ECDSA"))
+                    .flatMap(each -> each.path("uses").valueStream())
+                    .mapToLong(each -> each.path("done").asLong())
+                    .sum();
+            assertThat(row(console("/mechanisms"), "ECDSA")).contains("Succeeded\">" + all + "</td>");
+        });
+    }
+
+    /** The table row with this heading. */
+    private static String row(String page, String heading) {
+        String start = "row\">" + heading + "</th>";
+        assertThat(page).contains(start);
+        return page.substring(page.indexOf(start), page.indexOf("</tr>", page.indexOf(start)));
     }
 
     /** A group's leader may change while the figures are read. */
@@ -145,12 +160,13 @@ final class Figures implements AutoCloseable {
         JsonNode before = api.get("/api/v1/cluster").at("");
         JsonNode status = admin.json("cluster status");
         String live = console("/events");
+        String nodes = console("/nodes");
         for (JsonNode group : before.path("groups")) {
             String name = group.path("name").asText();
             String leader = group.path("leader").asText();
-            assertThat(live)
-                    .containsPattern("(?s)row\">" + name + "</th>.*?data-label=\"Leader\">[\\sdata:]*" + leader + "\\b")
-                    .containsPattern("(?s)row\">" + name + "</th>.*?data-label=\"Term\">"
+            assertThat(row(nodes, name))
+                    .containsPattern("data-label=\"Leader\">\\s*" + leader + "\\b")
+                    .containsPattern("(?s)Others.*?</td>\\s*<td[^>]*>"
                             + group.path("term").asText() + "<");
             assertThat(status.path("groups"))
                     .filteredOn(each -> each.path("name").asText().equals(name))
@@ -215,8 +231,9 @@ final class Figures implements AutoCloseable {
             assertThat(told.path("sessions")).isEqualTo(token.path("sessions"));
             assertThat(told.path("objects")).isEqualTo(token.path("objects"));
             assertThat(console("/slots/" + slot))
-                    .containsPattern("Sessions</dt><dd>" + sessions + " ")
-                    .containsPattern("Objects</dt><dd>" + token.path("objects").asInt() + ",");
+                    .contains(
+                            ">" + sessions + " open</a>",
+                            "Contents</dt><dd>" + token.path("contents").asText() + "<");
             for (String node : cluster.nodes()) {
                 assertThat(bean(node, "type=Slot,id=" + slot, "Sessions")).isEqualTo(sessions);
                 assertThat(bean(node, "type=Slot,id=" + slot, "Objects"))

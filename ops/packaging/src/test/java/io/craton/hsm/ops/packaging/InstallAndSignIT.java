@@ -17,7 +17,7 @@ class InstallAndSignIT {
                 RootFileSystem application =
                         RootFileSystem.named("web").network(node.network()).start()) {
             node.shell("! command -v java mvn gcc openssl").succeeds();
-            node.install(Packages.deb("node-deb"));
+            node.install(Packages.deb("node-deb"), Packages.deb("admin-deb"));
             assertThat(node.run("stat", "-c", "%U %a", "/var/lib/craton-hsm").out())
                     .isEqualTo("craton-hsm 700\n");
 
