@@ -217,6 +217,8 @@ public final class KeyReplacement implements AutoCloseable {
     private void use(Added key) throws UnavailableException, IOException {
         activate(new KeyId(key.id()));
         if (!key.usedBy().contains(raft.name()) && System.nanoTime() - activeSinceNanos >= IN_FLIGHT_GRACE.toNanos()) {
+            // After this report, another node that shares the key file may remove the former key from it.
+            keyRecorder.remember();
             change(keys -> keys.used(key.id(), raft.name()));
         }
     }
