@@ -12,11 +12,15 @@ import org.junit.jupiter.api.Test;
 /** Uses the classes of this package as its input. */
 class ChangeTest {
     private static final String MODULE = "cluster-core";
+
+    /** Does not exist. A real module may still be compiling while this test runs. */
+    private static final String OTHER = "other";
+
     private static final String TESTS = MODULE + "/src/test/java/io/craton/hsm/testrun/";
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
 
     private static Change of(String... files) throws IOException {
-        return new Change(REPOSITORY, List.of(files), List.of(MODULE, "raft"));
+        return new Change(REPOSITORY, List.of(files), List.of(MODULE, OTHER));
     }
 
     private static boolean affects(Change change, Class<?> test) {
@@ -42,7 +46,7 @@ class ChangeTest {
         assertThat(of(TESTS + "TestClass.java").affects("ops", PROGRAM)).isFalse();
         assertThat(of(MODULE + "/src/main/java/io/craton/hsm/core/Fault.java").affects("ops", PROGRAM))
                 .isTrue();
-        assertThat(of("raft/src/main/resources/reference.conf").affects("ops", PROGRAM))
+        assertThat(of(OTHER + "/src/main/resources/reference.conf").affects("ops", PROGRAM))
                 .isTrue();
         assertThat(of("bin/craton").affects("ops", PROGRAM)).isTrue();
         assertThat(affects(of("bin/craton"), ChangeTest.class)).isFalse();
@@ -51,7 +55,7 @@ class ChangeTest {
     @Test
     void affectsAllTestsOfAModuleByItsOtherFiles() throws IOException {
         assertThat(affects(of(MODULE + "/pom.xml"), FreePorts.class)).isTrue();
-        assertThat(affects(of("raft/pom.xml"), FreePorts.class)).isFalse();
+        assertThat(affects(of(OTHER + "/pom.xml"), FreePorts.class)).isFalse();
         assertThat(affects(of("pom.xml"), FreePorts.class)).isTrue();
     }
 
