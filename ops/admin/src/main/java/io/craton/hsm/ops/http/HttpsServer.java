@@ -3,6 +3,7 @@ package io.craton.hsm.ops.http;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.util.JavalinBindException;
+import io.javalin.util.JavalinException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -15,6 +16,8 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An HTTPS listener (HTTP/1.1 and HTTP/2) with limits on connections and requests. Each request runs on a virtual
@@ -25,6 +28,8 @@ public final class HttpsServer implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final Duration STOP = Duration.ofSeconds(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpsServer.class);
 
     private final Javalin server;
 
@@ -109,6 +114,11 @@ public final class HttpsServer implements AutoCloseable {
     /** Stops listening and waits up to two seconds for requests in progress. */
     @Override
     public void close() {
-        server.stop();
+        try {
+            server.stop();
+        } catch (JavalinException e) {
+            // Jetty has stopped anyway. It fails here if a client disconnects at the wrong moment (12.1.12).
+            LOG.warn("an HTTPS listener did not stop gracefully: {}", rootMessage(e));
+        }
     }
 }
