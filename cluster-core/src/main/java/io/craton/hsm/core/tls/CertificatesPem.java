@@ -5,13 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.List;
 
 /** Converts the CA certificates of a provider to and from the PEM text in which they are stored. */
 public final class CertificatesPem {
     public static final int MAX_CERTIFICATES = 256;
-    private static final int LINE_CHARS = 64;
 
     private CertificatesPem() {}
 
@@ -38,12 +36,9 @@ public final class CertificatesPem {
 
     public static String write(List<X509Certificate> certificates) {
         StringBuilder pem = new StringBuilder();
-        Base64.Encoder encoder = Base64.getMimeEncoder(LINE_CHARS, new byte[] {'\n'});
         try {
             for (X509Certificate certificate : certificates) {
-                pem.append("-----BEGIN CERTIFICATE-----\n")
-                        .append(encoder.encodeToString(certificate.getEncoded()))
-                        .append("\n-----END CERTIFICATE-----\n");
+                pem.append(PemText.of("CERTIFICATE", certificate.getEncoded()));
             }
         } catch (CertificateException e) {
             throw new IllegalArgumentException("authorities: a certificate cannot be encoded", e);

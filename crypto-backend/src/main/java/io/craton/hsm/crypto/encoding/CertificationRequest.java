@@ -8,6 +8,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.tls.PemText;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -130,7 +131,7 @@ public final class CertificationRequest {
     /** @param signature as {@link #mechanism} returns it */
     public String pem(byte[] signature) {
         byte[] value = scheme.mechanism().algorithm() == Algorithm.ECDSA ? EcdsaSignature.toDer(signature) : signature;
-        return PemBlock.text(
+        return PemText.of(
                 "CERTIFICATE REQUEST",
                 Der.element(
                         Der.SEQUENCE,

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 /** One block of a PEM text (RFC 7468). Its content may be a private key, so {@link #close} wipes it. */
 public final class PemBlock implements AutoCloseable {
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
-    private static final int LINE_CHARS = 64;
 
     private final String label;
     private final byte[] content;
@@ -66,13 +65,6 @@ public final class PemBlock implements AutoCloseable {
         } finally {
             Secrets.wipe(base64);
         }
-    }
-
-    /** Encodes content that is not secret. */
-    public static String text(String label, byte[] content) {
-        return "-----BEGIN " + label + "-----\n"
-                + Base64.getMimeEncoder(LINE_CHARS, new byte[] {'\n'}).encodeToString(content)
-                + "\n-----END " + label + "-----\n";
     }
 
     public String label() {

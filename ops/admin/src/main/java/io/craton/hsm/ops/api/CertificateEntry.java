@@ -3,9 +3,9 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.crypto.encoding.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
-import io.craton.hsm.crypto.encoding.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -47,7 +47,7 @@ public record CertificateEntry(
                             || attributes
                                     .bytes(AttributeType.PUBLIC_KEY_INFO)
                                     .equals(key.attributes().bytes(AttributeType.PUBLIC_KEY_INFO)),
-                    PemBlock.text("CERTIFICATE", encoded)));
+                    PemText.of("CERTIFICATE", encoded)));
         } catch (Der.MalformedException e) {
             return Optional.empty();
         }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UseCount;
-import io.craton.hsm.crypto.encoding.PemBlock;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +71,7 @@ public record KeyDetails(
                                     .map(object -> ObjectView.whole(object.object(), object.attributes()))
                                     .toList(),
                             KeyWords.protection(group.main().attributes()),
-                            publicKey.isEmpty() ? null : PemBlock.text("PUBLIC KEY", publicKey.toByteArray()),
+                            publicKey.isEmpty() ? null : PemText.of("PUBLIC KEY", publicKey.toByteArray()),
                             group.all(ObjectClass.CERTIFICATE).stream()
                                     .flatMap(it -> CertificateEntry.of(it, group.main()).stream())
                                     .toList(),

@@ -12,8 +12,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.usage.UsageLimits;
-import io.craton.hsm.crypto.encoding.PemBlock;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -178,10 +178,10 @@ class KeyResourcesTest {
     @Test
     void leavesNothingBehindWhenAnImportFails() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        String key = PemBlock.text(
+        String key = PemText.of(
                 "PRIVATE KEY", generator.generateKeyPair().getPrivate().getEncoded());
-        String other = PemBlock.text(
-                "PUBLIC KEY", generator.generateKeyPair().getPublic().getEncoded());
+        String other =
+                PemText.of("PUBLIC KEY", generator.generateKeyPair().getPublic().getEncoded());
 
         assertThat(refusedImport(key + other)).contains("belongs to another private key");
         assertThat(refusedImport(key + key)).contains("only one key");
@@ -208,8 +208,7 @@ class KeyResourcesTest {
                         "CERTIFICATE",
                         pair.getPublic().getEncoded())
                 .forEach((label, encoded) -> IntStream.range(0, encoded.length / 8)
-                        .forEach(step -> assertThat(
-                                        refusedImport(PemBlock.text(label, Arrays.copyOf(encoded, 8 * step))))
+                        .forEach(step -> assertThat(refusedImport(PemText.of(label, Arrays.copyOf(encoded, 8 * step))))
                                 .startsWith("The PEM text cannot be imported")));
     }
 

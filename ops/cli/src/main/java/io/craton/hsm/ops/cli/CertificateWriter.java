@@ -12,7 +12,6 @@ import java.security.Signature;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
 import javax.security.auth.x500.X500Principal;
@@ -90,11 +89,5 @@ record CertificateWriter(BigInteger serial, X500Principal issuer, Instant notBef
 
     private static byte[] hex(String digits) {
         return HexFormat.of().parseHex(digits);
-    }
-
-    static String pem(String label, byte[] der) {
-        String text = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
-                .encodeToString(der);
-        return "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n";
     }
 }

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli;
 
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.EnrolledClients;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.ByteArrayInputStream;
@@ -105,7 +106,7 @@ final class NewCertificate {
     }
 
     private static byte[] pem(String label, byte[] der) {
-        return CertificateWriter.pem(label, der).getBytes(StandardCharsets.US_ASCII);
+        return PemText.of(label, der).getBytes(StandardCharsets.US_ASCII);
     }
 
     private List<Path> files(String name) throws CliException {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -121,7 +122,7 @@ final class OperatorCertificateCommands {
             try (RequestBody body = new RequestBody().put("name", name)) {
                 body.put(
                         "certificate",
-                        CertificateWriter.pem(
+                        PemText.of(
                                 "CERTIFICATE",
                                 PemFiles.certificates(file).getFirst().getEncoded()));
                 JsonNode enrolled = client.send(AdminOperation.OPERATOR_CERTIFICATE_CREATE, body);

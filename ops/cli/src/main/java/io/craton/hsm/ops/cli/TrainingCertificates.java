@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli;
 
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.ops.cli.ConnectionSettings.ClientKey;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -52,6 +53,6 @@ final class TrainingCertificates {
     }
 
     private static Path pem(Path file, String label, byte[] der) throws IOException {
-        return Files.writeString(file, CertificateWriter.pem(label, der));
+        return Files.writeString(file, PemText.of(label, der));
     }
 }

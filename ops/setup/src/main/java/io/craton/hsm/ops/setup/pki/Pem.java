@@ -2,6 +2,7 @@ package io.craton.hsm.ops.setup.pki;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +15,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
-import java.util.Base64;
 import java.util.List;
 
 /** Generates keys and encodes keys and certificates (RFC 7468). {@code PemFiles} reads the files. */
@@ -64,7 +64,6 @@ public final class Pem {
     }
 
     private static byte[] block(String label, byte[] der) {
-        String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
-        return ("-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n").getBytes(US_ASCII);
+        return PemText.of(label, der).getBytes(US_ASCII);
     }
 }
