@@ -44,8 +44,10 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.6</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <aws-client.version>0.1.24</aws-client.version>
     <bcfips.version>2.1.3</bcfips.version>
     <bcprov.version>1.86</bcprov.version>
+    <cyclonedx-schema.version>12.2.0</cyclonedx-schema.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -67,6 +69,7 @@
     <pekko.version>1.7.0</pekko.version>
     <axe-core.version>4.11.3</axe-core.version>
     <playwright.version>1.62.0</playwright.version>
+    <s3proxy.version>4.1.0</s3proxy.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- The last release whose program for Linux is published. -->
     <protoc-gen-grpc.version>1.83.0</protoc-gen-grpc.version>
@@ -367,6 +370,16 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>aws-lightweight-client-java</artifactId>
+        <version>${aws-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-core-java</artifactId>
+        <version>${cyclonedx-schema.version}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

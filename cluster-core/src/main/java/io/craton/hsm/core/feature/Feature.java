@@ -63,7 +63,21 @@ public enum Feature {
     /** Session keys encrypt with AES-GCM from a reservation that counts for all keys. Older leaders would not count it. */
     SHARED_ENCRYPTION_BLOCKS(5),
     /** Changes of session objects are answered with a receipt before they are committed. */
-    SESSION_RECEIPTS(5);
+    SESSION_RECEIPTS(5),
+    /** Keys have states, and the cluster agrees on the time. Older nodes would use a suspended key. */
+    KEY_STATES(5),
+    /** Keys have usage limits. Older nodes would not count their uses. */
+    USAGE_LIMITS(5),
+    /** HSS and XMSS keys, whose signatures each use up a one-time key. */
+    STATEFUL_SIGNATURES(5),
+    /** Keys have versions and rotation schedules. */
+    KEY_ROTATION(5),
+    /** The replicated attestation key. */
+    KEY_ATTESTATION(5),
+    /** The cluster key is stored under a passphrase, shares, a TPM or a PKCS#11 module. */
+    KEY_PROTECTION(5),
+    /** Backups run on a schedule, and single tokens are restored. */
+    BACKUP_MANAGEMENT(5);
 
     private final int level;
 
