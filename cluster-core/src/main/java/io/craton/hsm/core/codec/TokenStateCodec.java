@@ -17,6 +17,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.ContextLogin;
 import io.craton.hsm.core.token.EncryptionLedger;
+import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenLimits;
@@ -75,6 +76,9 @@ public final class TokenStateCodec {
                 .ifPresent(it -> proto.setInitialization(SharedRecords.write(it.request()))
                         .setInitializationContent(SharedRecords.writeContent(it.content())));
         UsageRecords.writeUsers(state.usage(), UsageRecords.writeKeys(state.usage(), statistics, proto));
+        KeyStateRecords.write(state.lifecycles().states(), proto);
+        LimitRecords.write(state.lifecycles().limits(), proto);
+        RotationRecords.write(state.lifecycles().rotations(), proto);
         proto.setEncryptionsFloor(state.encryptions().floor());
         state.encryptions()
                 .used()
@@ -151,7 +155,11 @@ public final class TokenStateCodec {
                 Check.within(0, Long.MAX_VALUE, proto.getObjectCounter(), "object counter"),
                 proto.hasInitialization() ? Optional.of(initialization(proto)) : Optional.empty(),
                 encryptions(proto),
-                UsageRecords.read(proto, objects.keySet()));
+                UsageRecords.read(proto, objects.keySet()),
+                new KeyLifecycles(
+                        KeyStateRecords.read(proto, objects.keySet()),
+                        LimitRecords.read(proto, objects.keySet()),
+                        RotationRecords.read(proto, objects.keySet())));
         requireConsistency(state);
         return state;
     }

@@ -73,7 +73,8 @@ final class TokenEvolution {
             case TokenEvent.ObjectDestroyed it ->
                 remember(
                                 state.withObjects(state.objects().minus(it.object()), state.objectCounter())
-                                        .withUsage(state.usage().without(it.object())),
+                                        .withUsage(state.usage().without(it.object()))
+                                        .withLifecycles(state.lifecycles().without(it.object())),
                                 it.cause(),
                                 Result.NOTHING)
                         .restamped();
@@ -100,7 +101,8 @@ final class TokenEvolution {
                 state.objectCounter(),
                 Optional.of(new Initialization(it.cause().request(), it.cause().content())),
                 state.encryptions(),
-                UsageLedger.EMPTY);
+                UsageLedger.EMPTY,
+                state.lifecycles().afterInitialization());
     }
 
     /** No result is recorded for an application that ended while its PIN was being checked. */

@@ -49,6 +49,7 @@ final class TokenRecovery {
                 state.objectCounter(),
                 Optional.empty(),
                 state.encryptions(),
-                UsageLedger.EMPTY);
+                UsageLedger.EMPTY,
+                state.lifecycles().afterInitialization());
     }
 }

@@ -36,7 +36,8 @@ public record TokenState(
         long objectCounter,
         Optional<Initialization> initialization,
         EncryptionLedger encryptions,
-        UsageLedger usage) {
+        UsageLedger usage,
+        KeyLifecycles lifecycles) {
 
     /** @param content the digest of the request, as in {@link RecordedResult} */
     public record Initialization(RequestId request, Optional<Octets> content) {}
@@ -79,7 +80,8 @@ public record TokenState(
                 0,
                 Optional.empty(),
                 EncryptionLedger.EMPTY,
-                UsageLedger.EMPTY);
+                UsageLedger.EMPTY,
+                KeyLifecycles.EMPTY);
     }
 
     public Optional<ApplicationState> application(ApplicationId id) {
@@ -165,7 +167,8 @@ public record TokenState(
                 objectCounter,
                 initialization,
                 encryptions,
-                usage);
+                usage,
+                lifecycles);
     }
 
     TokenState with(ApplicationId id, ApplicationState application) {
@@ -184,7 +187,8 @@ public record TokenState(
                 objectCounter,
                 initialization,
                 encryptions,
-                usage);
+                usage,
+                lifecycles);
         return next.somebodyIsLoggedIn() ? next : next.withLoginKey(Optional.empty());
     }
 
@@ -200,7 +204,8 @@ public record TokenState(
                 objectCounter,
                 initialization,
                 encryptions,
-                usage);
+                usage,
+                lifecycles);
     }
 
     TokenState withObjects(PSortedMap<ObjectHandle, StoredObject> changed, long counter) {
@@ -215,7 +220,8 @@ public record TokenState(
                 counter,
                 initialization,
                 encryptions,
-                usage);
+                usage,
+                lifecycles);
     }
 
     TokenState withSessionCounter(long counter) {
@@ -230,7 +236,8 @@ public record TokenState(
                 objectCounter,
                 initialization,
                 encryptions,
-                usage);
+                usage,
+                lifecycles);
     }
 
     /** Increases the stamp, which marks part of the lease holders' caches as stale. */
@@ -246,7 +253,8 @@ public record TokenState(
                 objectCounter,
                 initialization,
                 encryptions,
-                usage);
+                usage,
+                lifecycles);
     }
 
     TokenState withEncryptions(EncryptionLedger changed) {
@@ -261,7 +269,8 @@ public record TokenState(
                 objectCounter,
                 initialization,
                 changed,
-                usage);
+                usage,
+                lifecycles);
     }
 
     TokenState withUsage(UsageLedger changed) {
@@ -276,6 +285,23 @@ public record TokenState(
                 objectCounter,
                 initialization,
                 encryptions,
+                changed,
+                lifecycles);
+    }
+
+    TokenState withLifecycles(KeyLifecycles changed) {
+        return new TokenState(
+                slot,
+                identity,
+                objects,
+                applications,
+                loginKey,
+                stamp,
+                sessionCounter,
+                objectCounter,
+                initialization,
+                encryptions,
+                usage,
                 changed);
     }
 }

@@ -17,6 +17,7 @@ import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.ContextLogin;
 import io.craton.hsm.core.token.EncryptionLedger;
+import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.RecordedResult;
 import io.craton.hsm.core.token.Result;
@@ -134,7 +135,8 @@ final class Samples {
             6,
             Optional.of(new TokenState.Initialization(new RequestId(OTHER, 1), Optional.empty())),
             new EncryptionLedger(TreePMap.<Octets, Long>empty().plus(FINGERPRINT, 768L), 256),
-            UsageLedger.EMPTY);
+            UsageLedger.EMPTY,
+            KeyLifecycles.EMPTY);
 
     static final StoredObject SESSION_OBJECT = object(ObjectHandle.ofSession(SESSION, 2), true);
 

@@ -6,6 +6,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
@@ -66,7 +67,8 @@ class ResealerTest {
                 OBJECTS,
                 Optional.empty(),
                 blank.encryptions(),
-                UsageLedger.EMPTY);
+                UsageLedger.EMPTY,
+                KeyLifecycles.EMPTY);
     }
 
     private static void replace(ClusterKey key) throws IOException {
