@@ -26,6 +26,9 @@ public final class AuditFiles {
     /** The maximum size of one read. */
     public static final int MAX_BYTES = 1024 * 1024;
 
+    /** The name of the only file that is replaced instead of appended to. */
+    public static final String CHECKPOINT = "checkpoint";
+
     private final Path directory;
     private final LongSupplier last;
     private final List<Supplier<Optional<Segment>>> growing;
@@ -147,7 +150,7 @@ public final class AuditFiles {
     public List<Entry> list() throws IOException {
         List<Entry> all = new ArrayList<>(measured(SegmentFiles.tree(directory)));
         all.addAll(measured(SegmentFiles.log(directory)));
-        Path checkpoint = directory.resolve("checkpoint");
+        Path checkpoint = directory.resolve(CHECKPOINT);
         if (Files.exists(checkpoint)) {
             all.addAll(measured(List.of(checkpoint)));
         }
@@ -243,7 +246,9 @@ public final class AuditFiles {
             return Optional.empty();
         }
         try (FileChannel channel = FileChannel.open(directory.resolve(name))) {
-            ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(entry.get().bytes() - offset, 0, maxBytes));
+            // The checkpoint may have been replaced since it was listed.
+            long size = name.equals(CHECKPOINT) ? channel.size() : entry.get().bytes();
+            ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(size - offset, 0, maxBytes));
             while (bytes.hasRemaining() && channel.read(bytes, offset + bytes.position()) >= 0) {
                 // A read may return fewer bytes than requested.
             }

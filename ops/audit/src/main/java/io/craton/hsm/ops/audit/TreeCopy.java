@@ -50,7 +50,7 @@ final class TreeCopy implements AutoCloseable {
      */
     static TreeCopy open(Path directory) throws IOException, AuditLogException {
         SegmentFiles files = SegmentFiles.ofTree(directory);
-        TreeCopy copy = new TreeCopy(files, directory.resolve("checkpoint"));
+        TreeCopy copy = new TreeCopy(files, directory.resolve(AuditFiles.CHECKPOINT));
         for (Path file : files.list().reversed()) {
             if (copy.read(file)) {
                 return copy;

@@ -30,9 +30,6 @@ import java.util.zip.GZIPInputStream;
 /** A local copy of one node's audit log. The files are append-only, so only new bytes are fetched. */
 final class AuditCopy {
 
-    /** The only file that is overwritten instead of appended to. */
-    private static final String CHECKPOINT = "checkpoint";
-
     private static final String COMPRESSED = ".gz";
     private static final int COMPARED_BYTES = 256 * 1024;
     private static final Predicate<String> RECORDS =
@@ -144,43 +141,72 @@ final class AuditCopy {
     }
 
     private void fetch(String name, long size) throws CliException, IOException {
-        bytes += copy(name, size, directory.resolve(name));
+        Path target = directory.resolve(name);
+        bytes += name.equals(AuditFiles.CHECKPOINT)
+                ? overwrite(target, read(name, 0))
+                : extend(target, size, offset -> read(name, offset));
         if (name.endsWith(COMPRESSED)) {
-            replace(directory.resolve(name.substring(0, name.length() - COMPRESSED.length())), directory.resolve(name));
+            replace(directory.resolve(name.substring(0, name.length() - COMPRESSED.length())), target);
         }
     }
 
-    private long copy(String name, long size, Path target) throws CliException, IOException {
-        try (FileChannel file = FileChannel.open(
-                target,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            if (name.equals(CHECKPOINT)) {
-                file.truncate(0);
-            }
+    private byte[] read(String name, long offset) throws CliException {
+        return Base64.getDecoder()
+                .decode(client.getPatiently(AdminOperation.AUDIT_READ_FILE.pathWith(name) + "?offset=" + offset
+                                + (query.isEmpty() ? "" : "&" + query))
+                        .path("content")
+                        .asText());
+    }
+
+    /** Reads a part of a file on the node. */
+    interface Source {
+        byte[] read(long offset) throws CliException;
+    }
+
+    /**
+     * Extends {@code target} to {@code size} bytes, and returns the number of new bytes. The listed size is the end of a
+     * record. The file may have grown since, and then a part can end anywhere.
+     */
+    static long extend(Path target, long size, Source source) throws CliException, IOException {
+        try (FileChannel file = open(target)) {
             long from = file.size();
             if (from > size) {
                 throw new CliException(
                         ExitCode.FAILED,
                         target + " is longer than the node's file: the node has lost or changed records");
             }
-            long at = from;
-            while (at < size) {
-                byte[] part = Base64.getDecoder()
-                        .decode(client.getPatiently(AdminOperation.AUDIT_READ_FILE.pathWith(name) + "?offset=" + at
-                                        + (query.isEmpty() ? "" : "&" + query))
-                                .path("content")
-                                .asText());
+            while (file.size() < size) {
+                byte[] part = source.read(file.size());
                 if (part.length == 0) {
-                    throw new CliException(ExitCode.FAILED, "the node's file " + name + " has been truncated");
+                    throw new CliException(
+                            ExitCode.FAILED, "the node's file " + target.getFileName() + " has been truncated");
                 }
-                ByteBuffer bytes = ByteBuffer.wrap(part);
-                while (bytes.hasRemaining()) {
-                    at += file.write(bytes, at);
-                }
+                append(file, ByteBuffer.wrap(part, 0, (int) Math.min(part.length, size - file.size())));
             }
             file.force(true);
-            return at - from;
+            return size - from;
+        }
+    }
+
+    /** The checkpoint may have been replaced since it was listed, so its listed size does not count. */
+    private static long overwrite(Path target, byte[] content) throws IOException {
+        try (FileChannel file = open(target)) {
+            append(file.truncate(0), ByteBuffer.wrap(content));
+            file.force(true);
+            return content.length;
+        }
+    }
+
+    private static FileChannel open(Path target) throws IOException {
+        return FileChannel.open(
+                target,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    private static void append(FileChannel file, ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            file.write(bytes);
         }
     }
 
