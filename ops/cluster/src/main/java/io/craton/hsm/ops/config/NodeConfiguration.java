@@ -99,7 +99,13 @@ public record NodeConfiguration(
      * @param nodes the initial nodes of a new cluster or, on a node that is being added, the current members and that
      *     node; names and addresses are unique
      */
-    public record Cluster(String name, Path keyFile, int tokenGroups, int slots, List<Member> nodes) {
+    public record Cluster(
+            String name,
+            Path keyFile,
+            int tokenGroups,
+            int slots,
+            List<Member> nodes,
+            KeyProtectionSettings keyProtection) {
         public Cluster {
             nodes = List.copyOf(nodes);
         }

@@ -160,8 +160,9 @@ final class NodeConfigurationReader {
         if (!nodes.isEmpty()) {
             checkMembers(section, nodes);
         }
+        KeyProtectionSettings protection = KeyProtectionSettings.read(section.optionalSection("key-protection"));
         section.refuseUnknownKeys();
-        return new Cluster(name, keyFile, tokenGroups, slots, nodes);
+        return new Cluster(name, keyFile, tokenGroups, slots, nodes, protection);
     }
 
     private static Member member(Section section) {

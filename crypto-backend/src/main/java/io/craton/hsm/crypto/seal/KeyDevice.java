@@ -1,0 +1,24 @@
+package io.craton.hsm.crypto.seal;
+
+import java.io.IOException;
+
+/**
+ * A device that keeps a key of its own and wraps the key of the cluster key file with it, such as a TPM. It is called
+ * rarely, from any thread, and holds no resources between calls. Every call ends within a time limit. The message of an
+ * exception is one line for operators, in lower case and without secrets.
+ */
+public interface KeyDevice {
+    int MAX_BLOB_BYTES = 8192;
+
+    /**
+     * @param key 32 bytes, which the caller wipes
+     * @return at most {@link #MAX_BLOB_BYTES}, which only this device can unwrap
+     */
+    byte[] wrap(byte[] key) throws IOException;
+
+    /**
+     * @return the key, which the caller wipes
+     * @throws IOException if the device is unavailable, or the blob is not its own
+     */
+    byte[] unwrap(byte[] blob) throws IOException;
+}
