@@ -9,6 +9,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.x509.Der;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

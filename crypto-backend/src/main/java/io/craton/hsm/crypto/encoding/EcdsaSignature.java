@@ -1,5 +1,6 @@
 package io.craton.hsm.crypto.encoding;
 
+import io.craton.hsm.core.x509.Der;
 import java.security.SignatureException;
 import java.util.Arrays;
 

@@ -10,6 +10,7 @@ import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
+import io.craton.hsm.core.x509.Der;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

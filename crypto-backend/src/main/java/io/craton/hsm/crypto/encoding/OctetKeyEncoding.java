@@ -5,6 +5,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.crypto.encoding;
 
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.nio.CharBuffer;
 import java.util.ArrayList;

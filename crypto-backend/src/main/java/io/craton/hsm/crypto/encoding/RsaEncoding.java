@@ -1,6 +1,7 @@
 package io.craton.hsm.crypto.encoding;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.math.BigInteger;
 

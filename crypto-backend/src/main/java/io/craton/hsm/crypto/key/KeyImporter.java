@@ -9,7 +9,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.crypto.encoding.Der;
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.EcCurve;
 import io.craton.hsm.crypto.encoding.OctetKeyEncoding;
 import io.craton.hsm.crypto.encoding.RsaEncoding;

@@ -11,7 +11,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.crypto.encoding.Der;
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.EcCurve;
 import io.craton.hsm.crypto.encoding.RsaEncoding;
 import io.craton.hsm.crypto.engine.Operations;

@@ -228,7 +228,7 @@ class ArchitectureTest {
         String exported =
                 "UsableKey|PartialOperation|SignedFile|SigningKey|GeneratedKeyPair|KeyImport|KeyPairParameters"
                         + "|SecretMemory|SecretMemoryException|BackendStatus|SelfTest|SelfTestResult"
-                        + "|PemBlock|KeyTemplates|CertificationRequest|Der\\$MalformedException";
+                        + "|PemBlock|KeyTemplates|CertificationRequest";
         noClasses()
                 .that(not(resideInAPackage(ROOT + "crypto..")))
                 .should()

@@ -4,7 +4,7 @@ import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.tls.PemText;
-import io.craton.hsm.crypto.encoding.Der;
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;

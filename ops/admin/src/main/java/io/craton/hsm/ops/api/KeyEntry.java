@@ -13,7 +13,7 @@ import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
-import io.craton.hsm.crypto.encoding.Der;
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.SecretStore;
-import io.craton.hsm.crypto.encoding.Der;
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.crypto.encoding.PemBlock;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.x509.Extensions;
 import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.ByteArrayInputStream;
@@ -37,9 +38,6 @@ final class NewCertificate {
     private static final int MIN_PASSWORD_LENGTH = 12;
     private static final int SERIAL_BYTES = 16;
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
-
-    /** The extension for the extended key usage clientAuth. */
-    private static final String CLIENT = "30130603551d25040c300a06082b06010505070302";
 
     @Option(
             names = "--group",
@@ -87,16 +85,19 @@ final class NewCertificate {
     Written write(String name) throws CliException, IOException, GeneralSecurityException {
         List<Path> files = files(name);
         Instant now = Instant.now();
-        KeyPair keys = CertificateWriter.newKeyPair();
-        CertificateWriter writer = new CertificateWriter(
+        KeyPair keys = LocalIssuer.newKeyPair();
+        LocalIssuer writer = new LocalIssuer(
                 // Each certificate has a new key, so this is unique.
                 new BigInteger(1, Sha256.newDigest().digest(keys.getPublic().getEncoded()), 0, SERIAL_BYTES),
                 new X500Principal(EnrolledClients.ISSUER),
                 now.minus(CLOCK_SKEW),
                 now.plus(lifetime()));
 
-        byte[] certificate =
-                writer.sign(subject(name), keys.getPublic(), CertificateWriter.SIGNS_DATA + CLIENT, keys.getPrivate());
+        byte[] certificate = writer.sign(
+                subject(name),
+                keys.getPublic(),
+                List.of(Extensions.SIGNS_DATA, Extensions.purposes(false, Extensions.CLIENT_AUTH)),
+                keys.getPrivate());
         if (pkcs12) {
             PrivateFile.replace(files.getLast(), pkcs12(name, keys, certificate));
         }

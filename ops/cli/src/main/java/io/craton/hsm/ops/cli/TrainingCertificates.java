@@ -1,6 +1,10 @@
 package io.craton.hsm.ops.cli;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.x509.CertificateWriter;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.core.x509.Extensions;
 import io.craton.hsm.ops.cli.ConnectionSettings.ClientKey;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -9,19 +13,15 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Instant;
+import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
 /** Throwaway certificates for {@link AdminTraining}. Nothing but the training trusts them. */
 final class TrainingCertificates {
     static final String AUTHORITY = "ca.pem";
 
-    // Extensions of the kinds that a cluster's certificates have.
-    private static final String IS_AUTHORITY = "300f0603551d130101ff040530030101ff";
-    private static final String SIGNS_CERTIFICATES = "300e0603551d0f0101ff040403020106";
-    private static final String SERVER_AND_CLIENT = "301d0603551d250416301406082b0601050507030106082b06010505070302";
-    private static final String NAME_N1_ADDRESS_LOOPBACK = "30130603551d11040c300a82026e3187047f000001";
-    private static final String SUBJECT_KEY_1 = "300a0603551d0e0403040101";
-    private static final String AUTHORITY_KEY_1 = "300c0603551d2304053003800101";
+    /** The DNS name n1 and the address 127.0.0.1. */
+    private static final Octets NAMES = Octets.ofHex("300a82026e3187047f000001");
 
     private static final X500Principal ISSUER = new X500Principal("CN=Training CA");
 
@@ -29,14 +29,25 @@ final class TrainingCertificates {
 
     /** Writes the {@link #AUTHORITY}, and a certificate and key that serve as both server and client. */
     static ClientKey write(Path directory) throws IOException, GeneralSecurityException {
-        KeyPair authority = CertificateWriter.newKeyPair();
-        KeyPair holder = CertificateWriter.newKeyPair();
-        byte[] root = certificate(ISSUER, authority, authority, IS_AUTHORITY + SIGNS_CERTIFICATES + SUBJECT_KEY_1);
+        KeyPair authority = LocalIssuer.newKeyPair();
+        KeyPair holder = LocalIssuer.newKeyPair();
+        byte[] root = certificate(
+                ISSUER,
+                authority,
+                authority,
+                List.of(
+                        Extensions.AUTHORITY,
+                        Extensions.SIGNS_CERTIFICATES,
+                        Extensions.of(Extensions.SUBJECT_KEY_ID, false, Der.element(Der.OCTET_STRING, new byte[1]))));
         byte[] leaf = certificate(
                 new X500Principal("CN=n1"),
                 holder,
                 authority,
-                CertificateWriter.SIGNS_DATA + SERVER_AND_CLIENT + NAME_N1_ADDRESS_LOOPBACK + AUTHORITY_KEY_1);
+                List.of(
+                        Extensions.SIGNS_DATA,
+                        Extensions.purposes(false, Extensions.SERVER_AUTH, Extensions.CLIENT_AUTH),
+                        Extensions.of(Extensions.SUBJECT_ALT_NAME, false, NAMES.toByteArray()),
+                        Extensions.authorityKey(new byte[1])));
         pem(directory.resolve(AUTHORITY), "CERTIFICATE", root);
         return new ClientKey(
                 pem(directory.resolve("holder.pem"), "CERTIFICATE", leaf),
@@ -46,9 +57,9 @@ final class TrainingCertificates {
                         holder.getPrivate().getEncoded()));
     }
 
-    private static byte[] certificate(X500Principal subject, KeyPair holder, KeyPair authority, String extensions)
+    private static byte[] certificate(X500Principal subject, KeyPair holder, KeyPair authority, List<Octets> extensions)
             throws GeneralSecurityException {
-        return new CertificateWriter(BigInteger.ONE, ISSUER, Instant.EPOCH, Instant.parse("9999-12-31T23:59:59Z"))
+        return new LocalIssuer(BigInteger.ONE, ISSUER, Instant.EPOCH, CertificateWriter.NO_EXPIRY)
                 .sign(subject, holder.getPublic(), extensions, authority.getPrivate());
     }
 

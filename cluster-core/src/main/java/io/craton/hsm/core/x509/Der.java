@@ -1,19 +1,22 @@
-package io.craton.hsm.crypto.encoding;
+package io.craton.hsm.core.x509;
 
-import io.craton.hsm.crypto.memory.Secrets;
+import io.craton.hsm.core.Octets;
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
+import java.util.List;
 
-/** Writes and strictly parses the subset of DER (X.690) that key encodings need. */
+/** Writes and strictly parses the subset of DER (X.690) that keys and certificates need. */
 public final class Der {
-    static final int INTEGER = 0x02;
-    static final int BIT_STRING = 0x03;
+    public static final int INTEGER = 0x02;
+    public static final int BIT_STRING = 0x03;
     public static final int OCTET_STRING = 0x04;
-    static final int OBJECT_IDENTIFIER = 0x06;
+    public static final int OBJECT_IDENTIFIER = 0x06;
+    public static final int UTF8_STRING = 0x0c;
     public static final int SEQUENCE = 0x30;
-    static final int SET = 0x31;
-    static final int CONTEXT_0 = 0xa0;
-    static final int CONTEXT_1 = 0xa1;
-    static final int CONTEXT_0_PRIMITIVE = 0x80;
+    public static final int SET = 0x31;
+    public static final int CONTEXT_0 = 0xa0;
+    public static final int CONTEXT_1 = 0xa1;
+    public static final int CONTEXT_0_PRIMITIVE = 0x80;
 
     /** The input is not the expected DER. */
     public static final class MalformedException extends Exception {
@@ -44,11 +47,34 @@ public final class Der {
         return out;
     }
 
+    /** A SEQUENCE of encoded elements. */
+    public static byte[] sequence(List<Octets> elements) {
+        return element(SEQUENCE, elements.stream().map(Octets::toByteArray).toArray(byte[][]::new));
+    }
+
+    /** Encodes an OBJECT IDENTIFIER such as {@code 2.5.29.17}, whose numbers are below 2^31 (section 8.19). */
+    public static byte[] identifier(String dotted) {
+        int[] arcs = Arrays.stream(dotted.split("\\.", -1))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+        arcs[1] += 40 * arcs[0];
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (int i = 1; i < arcs.length; i++) {
+            for (int shift = 28; shift > 0; shift -= 7) {
+                if (arcs[i] >>> shift != 0) {
+                    content.write(0x80 | (arcs[i] >>> shift));
+                }
+            }
+            content.write(arcs[i] & 0x7f);
+        }
+        return element(OBJECT_IDENTIFIER, content.toByteArray());
+    }
+
     /** Like {@link #element}, but wipes the parts afterwards. */
-    static byte[] secretElement(int tag, byte[]... parts) {
+    public static byte[] secretElement(int tag, byte[]... parts) {
         byte[] out = element(tag, parts);
         for (byte[] part : parts) {
-            Secrets.wipe(part);
+            Arrays.fill(part, (byte) 0);
         }
         return out;
     }
@@ -72,7 +98,7 @@ public final class Der {
     public static byte[] unsigned(byte[] magnitude) {
         byte[] minimal = minimal(magnitude);
         byte[] out = minimal[0] < 0 ? element(INTEGER, new byte[1], minimal) : element(INTEGER, minimal);
-        Secrets.wipe(minimal);
+        Arrays.fill(minimal, (byte) 0);
         return out;
     }
 
@@ -101,7 +127,7 @@ public final class Der {
             this.end = end;
         }
 
-        boolean hasMore() {
+        public boolean hasMore() {
             return position < end;
         }
 
@@ -111,7 +137,7 @@ public final class Der {
             }
         }
 
-        boolean nextIs(int tag) {
+        public boolean nextIs(int tag) {
             return hasMore() && (bytes[position] & 0xff) == tag;
         }
 
@@ -161,7 +187,7 @@ public final class Der {
         }
 
         /** A copy of the remaining bytes. */
-        byte[] rest() {
+        public byte[] rest() {
             return Arrays.copyOfRange(bytes, position, end);
         }
 

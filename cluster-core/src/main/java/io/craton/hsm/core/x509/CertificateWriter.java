@@ -1,0 +1,67 @@
+package io.craton.hsm.core.x509;
+
+import io.craton.hsm.core.Octets;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * Encodes certificates (RFC 5280, section 4.1), because the JDK has no API that issues them.
+ *
+ * @param algorithm the AlgorithmIdentifier of the issuer's signature
+ */
+public record CertificateWriter(
+        BigInteger serial, Octets algorithm, X500Principal issuer, Instant notBefore, Instant notAfter) {
+
+    public static final Octets ECDSA_WITH_SHA256 = Octets.ofHex("300a06082a8648ce3d040302");
+
+    /** The end of a certificate that does not expire (section 4.1.2.5). */
+    public static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
+
+    private static final int UTC_TIME = 0x17;
+    private static final int GENERALIZED_TIME = 0x18;
+    private static final int EXTENSIONS = 0xa3;
+    private static final Octets VERSION_3 = Octets.ofHex("a003020102");
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /**
+     * The input of the issuer's signature.
+     *
+     * @param publicKey a SubjectPublicKeyInfo
+     * @param extensions at least one, from {@link Extensions}
+     */
+    public byte[] toBeSigned(X500Principal subject, byte[] publicKey, List<Octets> extensions) {
+        return Der.element(
+                Der.SEQUENCE,
+                VERSION_3.toByteArray(),
+                Der.element(Der.INTEGER, serial.toByteArray()),
+                algorithm.toByteArray(),
+                issuer.getEncoded(),
+                Der.element(Der.SEQUENCE, time(notBefore), time(notAfter)),
+                subject.getEncoded(),
+                publicKey,
+                Der.element(EXTENSIONS, Der.sequence(extensions)));
+    }
+
+    /** Joins the parts of a certificate or a certificate request. */
+    public static byte[] signed(byte[] toBeSigned, Octets algorithm, byte[] signature) {
+        return Der.element(
+                Der.SEQUENCE, toBeSigned, algorithm.toByteArray(), Der.element(Der.BIT_STRING, new byte[1], signature));
+    }
+
+    /** Years before 2050 have two digits (section 4.1.2.5). */
+    private static byte[] time(Instant instant) {
+        String text = TIME.format(instant);
+        boolean isShort = instant.atZone(ZoneOffset.UTC).getYear() < 2050;
+        return Der.element(
+                isShort ? UTC_TIME : GENERALIZED_TIME,
+                text.substring(isShort ? 2 : 0).getBytes(StandardCharsets.US_ASCII));
+    }
+}
