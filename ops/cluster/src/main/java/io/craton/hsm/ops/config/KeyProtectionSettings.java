@@ -1,6 +1,10 @@
 package io.craton.hsm.ops.config;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * This node's settings for a protected cluster key file: the section {@code cluster.key-protection}.
@@ -8,12 +12,62 @@ import java.time.Duration;
  * @param unsealPeers whether this node unseals other members without a passphrase or shares
  * @param shareLifetime how long a submitted share waits for the others
  */
-public record KeyProtectionSettings(boolean unsealPeers, Duration shareLifetime) {
+public record KeyProtectionSettings(boolean unsealPeers, Duration shareLifetime, Tpm tpm, Optional<Pkcs11> pkcs11) {
+    private static final int LAST_PCR = 23;
+
+    /**
+     * @param tcti how tpm2-tools reach the TPM
+     * @param pcrs the SHA-256 registers that must be unchanged
+     * @param parent the handle of a persistent storage key; without it, a primary key is derived
+     */
+    public record Tpm(String tcti, List<Integer> pcrs, OptionalInt parent) {}
+
+    /**
+     * @param token the label of the token
+     * @param key the label of an AES key
+     */
+    public record Pkcs11(Path module, String token, String key, Path pinFile) {}
+
     static KeyProtectionSettings read(Section section) {
         KeyProtectionSettings settings = new KeyProtectionSettings(
                 section.flag("unseal-peers", false),
-                Duration.ofMinutes(section.integer("share-minutes", 1, 24 * 60, 30)));
+                Duration.ofMinutes(section.integer("share-minutes", 1, 24 * 60, 30)),
+                tpm(section.optionalSection("tpm")),
+                section.has("pkcs11") ? Optional.of(pkcs11(section.section("pkcs11"))) : Optional.empty());
         section.refuseUnknownKeys();
         return settings;
+    }
+
+    private static Tpm tpm(Section section) {
+        Tpm tpm = new Tpm(
+                section.has("tcti")
+                        ? section.string("tcti", "a TCTI such as device:/dev/tpmrm0")
+                        : "device:/dev/tpmrm0",
+                section.has("pcrs") ? section.integers("pcrs", 0, LAST_PCR) : List.of(),
+                section.has("parent") ? parent(section) : OptionalInt.empty());
+        section.refuseUnknownKeys();
+        return tpm;
+    }
+
+    private static OptionalInt parent(Section section) {
+        String expected = "a persistent handle such as \"0x81000001\"";
+        String handle = section.string("parent", expected);
+        if (handle.matches("0x81\\p{XDigit}{6}")) {
+            return OptionalInt.of(Integer.parseUnsignedInt(handle.substring(2), 16));
+        }
+        if (!handle.isEmpty()) {
+            section.refuse("parent", "expected " + expected);
+        }
+        return OptionalInt.empty();
+    }
+
+    private static Pkcs11 pkcs11(Section section) {
+        Pkcs11 module = new Pkcs11(
+                NodeConfigurationReader.checked(section, "module", section.path("module"), FileChecks::file),
+                section.string("token", "the label of a token"),
+                section.string("key", "the label of an AES key"),
+                NodeConfigurationReader.checked(section, "pin-file", section.path("pin-file"), FileChecks::secret));
+        section.refuseUnknownKeys();
+        return module;
     }
 }
