@@ -12,6 +12,7 @@ import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.shard.RouterLimits;
 import io.craton.hsm.actors.shard.Shards;
 import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.token.EndedSessions;
 import io.craton.hsm.actors.token.TokenActor;
 import io.craton.hsm.actors.token.TokenEnvironment;
@@ -23,6 +24,7 @@ import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -35,6 +37,7 @@ public final class HsmNode implements AutoCloseable {
     private final CryptoDispatcher dispatcher;
     private final EndedSessions endedSessions;
     private final Edge edge;
+    private final ClusterClock time;
     private final GuardedHsm service;
     private final Supplier<ClusterLevel> level;
 
@@ -43,6 +46,7 @@ public final class HsmNode implements AutoCloseable {
             CryptoDispatcher dispatcher,
             EndedSessions endedSessions,
             Edge edge,
+            ClusterClock time,
             GuardedHsm service,
             Supplier<ClusterLevel> level) {
         this.shards = shards;
@@ -50,6 +54,7 @@ public final class HsmNode implements AutoCloseable {
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
         this.edge = edge;
+        this.time = time;
         this.service = service;
     }
 
@@ -60,6 +65,7 @@ public final class HsmNode implements AutoCloseable {
      * @param pinIterations PBKDF2 iterations for newly set PINs
      * @param minority what applications may do while this node has no majority
      * @param level supplies the current cluster level
+     * @param clock this node's time of day
      */
     public static HsmNode start(
             NodeSystem system,
@@ -70,7 +76,9 @@ public final class HsmNode implements AutoCloseable {
             int cryptoThreads,
             int pinIterations,
             MinorityPolicy minority,
-            Supplier<ClusterLevel> level) {
+            Supplier<ClusterLevel> level,
+            InstantSource clock) {
+        ClusterClock time = ClusterClock.start(system, consensus, level, clock);
         CryptoDispatcher dispatcher = CryptoDispatcher.of(cryptoThreads);
         BooleanSupplier isOperational =
                 () -> crypto.state().isOperational() && !dispatcher.isClosed() && !system.isEnding();
@@ -85,6 +93,7 @@ public final class HsmNode implements AutoCloseable {
                 system.actorsNamed(Edge.ACTOR_NAME),
                 system::keyPolicy,
                 pinIterations,
+                time,
                 level,
                 isOperational);
         Shards<TokenMessage> shards = Shards.start(
@@ -103,10 +112,11 @@ public final class HsmNode implements AutoCloseable {
                 dispatcher,
                 slots,
                 minority,
+                time,
                 level,
                 isOperational);
         return new HsmNode(
-                shards, dispatcher, endedSessions, edge, new GuardedHsm(edge.service(), system, level), level);
+                shards, dispatcher, endedSessions, edge, time, new GuardedHsm(edge.service(), system, level), level);
     }
 
     /** The token group a slot belongs to. */
@@ -123,7 +133,12 @@ public final class HsmNode implements AutoCloseable {
                 edge.newPins(),
                 level,
                 facts,
-                clock);
+                clock,
+                time);
+    }
+
+    public ClusterClock time() {
+        return time;
     }
 
     public HsmService service() {
@@ -163,6 +178,7 @@ public final class HsmNode implements AutoCloseable {
     /** Stops serving: pending requests fail, keys are wiped. The actors end with the system. */
     @Override
     public void close() {
+        time.close();
         edge.close();
         shards.close();
         endedSessions.close();

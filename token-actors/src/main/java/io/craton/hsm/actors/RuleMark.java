@@ -1,6 +1,7 @@
 package io.craton.hsm.actors;
 
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RuleMark {
     private volatile @Nullable KeyRule rule;
+    private volatile @Nullable KeyState keyState;
 
     /** Turns the result of a check into an outcome, and records the violated rule. */
     public Outcome<Outcome.Unit> enforce(Optional<KeyRule> violated) {
@@ -19,6 +21,18 @@ public final class RuleMark {
         }
         rule = violated.get();
         return Outcome.refused(violated.get().fault());
+    }
+
+    /** Records the state of a key that the call uses. */
+    public void noteState(KeyState state) {
+        if (state != KeyState.ACTIVE) {
+            keyState = state;
+        }
+    }
+
+    /** The state of a key that the call used or tried to use, unless all were active. */
+    public Optional<KeyState> keyState() {
+        return Optional.ofNullable(keyState);
     }
 
     public Optional<KeyRule> violated() {

@@ -1,19 +1,107 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.codec.proto.KeyStateProto;
+import io.craton.hsm.core.codec.proto.KeyStatesChangedProto;
+import io.craton.hsm.core.codec.proto.StateChangeProto;
+import io.craton.hsm.core.codec.proto.StateEffectProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.usage.UsageLimits;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
-/** The persisted form of {@link KeyStates}. */
+/** The persisted form of {@link KeyStates} and of their changes. */
 final class KeyStateRecords {
     private KeyStateRecords() {}
 
     /** Writes nothing if there is nothing to keep, so that older nodes can read the snapshot. */
-    static void write(KeyStates value, TokenStateProto.Builder proto) {}
+    static void write(KeyStates states, TokenStateProto.Builder proto) {
+        states.records().forEach((key, record) -> {
+            KeyStateProto.Builder entry = KeyStateProto.newBuilder().setKey(key.value());
+            record.last().ifPresent(change -> entry.setLast(write(change)));
+            record.earlyStartMillis().ifPresent(entry::setEarlyStartMillis);
+            record.scheduledEnd().ifPresent(change -> entry.setScheduledEnd(write(change)));
+            proto.addKeyStates(entry);
+        });
+    }
 
     /** @param objects the objects of the token */
     static KeyStates read(TokenStateProto proto, Set<ObjectHandle> objects) {
-        return KeyStates.EMPTY;
+        PSortedMap<ObjectHandle, StateRecord> records = TreePMap.empty();
+        PSortedSet<ObjectHandle> destroyed = TreePSet.empty();
+        @Nullable ObjectHandle key = null;
+        for (KeyStateProto entry : proto.getKeyStatesList()) {
+            key = Check.after(key, SharedRecords.objectHandle(entry.getKey()), Comparator.naturalOrder(), "key states");
+            records = records.plus(key, read(entry));
+            destroyed = objects.contains(key) ? destroyed : destroyed.plus(key);
+        }
+        Check.within(0, KeyStates.MAX_DESTROYED, destroyed.size(), "states of destroyed keys");
+        return new KeyStates(records, destroyed);
+    }
+
+    private static StateRecord read(KeyStateProto proto) {
+        Check.known(proto);
+        return new StateRecord(
+                proto.hasLast() ? Optional.of(read(proto.getLast())) : Optional.empty(),
+                proto.hasEarlyStartMillis()
+                        ? Optional.of(Check.within(0, UsageLimits.MAX_MILLIS, proto.getEarlyStartMillis(), "time"))
+                        : Optional.empty(),
+                proto.hasScheduledEnd() ? Optional.of(read(proto.getScheduledEnd())) : Optional.empty());
+    }
+
+    static KeyStatesChangedProto write(TokenEvent.KeyStatesChanged it) {
+        return KeyStatesChangedProto.newBuilder()
+                .addAllKeys(it.keys().stream().map(ObjectHandle::value).toList())
+                .setChange(write(it.change()))
+                .setEffect(
+                        switch (it.effect()) {
+                            case IMMEDIATE -> StateEffectProto.STATE_EFFECT_IMMEDIATE;
+                            case EARLY_START -> StateEffectProto.STATE_EFFECT_EARLY_START;
+                            case SCHEDULED_END -> StateEffectProto.STATE_EFFECT_SCHEDULED_END;
+                        })
+                .build();
+    }
+
+    static TokenEvent read(KeyStatesChangedProto proto) {
+        Check.known(proto);
+        Check.within(1, KeyStates.MAX_KEYS_AT_ONCE, proto.getKeysCount(), "keys of a change of state");
+        return new TokenEvent.KeyStatesChanged(
+                proto.getKeysList().stream().map(SharedRecords::objectHandle).toList(),
+                read(proto.getChange()),
+                switch (proto.getEffect()) {
+                    case STATE_EFFECT_IMMEDIATE -> StateChange.Effect.IMMEDIATE;
+                    case STATE_EFFECT_EARLY_START -> StateChange.Effect.EARLY_START;
+                    case STATE_EFFECT_SCHEDULED_END -> StateChange.Effect.SCHEDULED_END;
+                    case STATE_EFFECT_UNSPECIFIED, UNRECOGNIZED ->
+                        throw new CorruptRecordException("change of state without an effect");
+                });
+    }
+
+    private static StateChangeProto write(StateChange change) {
+        return StateChangeProto.newBuilder()
+                .setTo(change.to().id())
+                .setReason(change.reason())
+                .setBy(UsageRecords.write(change.by()))
+                .build();
+    }
+
+    private static StateChange read(StateChangeProto proto) {
+        Check.known(proto);
+        long id = Check.within(KeyState.ACTIVE.id(), KeyState.COMPROMISED.id(), proto.getTo(), "key state");
+        return new StateChange(
+                KeyState.withId(id).orElseThrow(),
+                Check.text(proto.getReason(), 0, StateChange.MAX_REASON_BYTES, "reason"),
+                UsageRecords.read(proto.getBy()));
     }
 }

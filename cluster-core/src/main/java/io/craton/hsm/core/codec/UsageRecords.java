@@ -221,14 +221,14 @@ final class UsageRecords {
         return new UseCount(uses(proto.getUses()), read(proto.getLast()));
     }
 
-    private static UserAndTimeProto write(UserAndTime it) {
+    static UserAndTimeProto write(UserAndTime it) {
         return UserAndTimeProto.newBuilder()
                 .setUser(write(it.user()))
                 .setAtMillis(it.atMillis())
                 .build();
     }
 
-    private static UserAndTime read(UserAndTimeProto proto) {
+    static UserAndTime read(UserAndTimeProto proto) {
         Check.known(proto);
         return new UserAndTime(read(proto.getUser()), millis(proto.getAtMillis()));
     }

@@ -51,6 +51,11 @@ public record Revocation(
         return isShownTo(application) || objects.contains(object);
     }
 
+    /** Whether an answer about the object would reveal this change. */
+    public boolean concerns(ObjectHandle object) {
+        return isEverything() || objects.contains(object);
+    }
+
     /** Whether the result of a search by the application would reveal this change. */
     public boolean isShownBySearch(ApplicationId application) {
         return isShownTo(application) || !objects.isEmpty();

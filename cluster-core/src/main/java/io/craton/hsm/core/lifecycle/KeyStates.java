@@ -1,14 +1,75 @@
 package io.craton.hsm.core.lifecycle;
 
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import java.util.List;
+import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
-/** The states that operators gave to the keys of a token. Immutable. */
-public record KeyStates() {
-    public static final KeyStates EMPTY = new KeyStates();
+/**
+ * The states that operators and rotations gave to the keys of a token. Immutable.
+ *
+ * @param destroyed the keys in {@code records} that no longer exist; their copies still follow their records
+ */
+public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSet<ObjectHandle> destroyed) {
+    public static final KeyStates EMPTY = new KeyStates(TreePMap.empty(), TreePSet.empty());
+
+    /** Beyond this, the record of the oldest destroyed key is dropped. Applications cannot create records. */
+    public static final int MAX_DESTROYED = 16_384;
+
+    /** A key pair with its copies. */
+    public static final int MAX_KEYS_AT_ONCE = 256;
+
+    public StateRecord of(ObjectHandle key) {
+        return records.getOrDefault(key, StateRecord.NONE);
+    }
+
+    /** See {@link StateRecord#after}. */
+    public KeyStates with(List<ObjectHandle> keys, StateChange change, StateChange.Effect effect) {
+        PSortedMap<ObjectHandle, StateRecord> changed = records;
+        for (ObjectHandle key : keys) {
+            changed = changed.plus(key, of(key).after(change, effect));
+        }
+        return new KeyStates(changed, destroyed);
+    }
+
+    /** Adds the record of the key to its stored attributes, where {@link KeyValidity#of} finds it. */
+    public Attributes overlay(ObjectHandle key, Attributes stored) {
+        StateRecord record = records.get(key);
+        return record == null ? stored : record.validity().addedTo(started(record, stored));
+    }
+
+    /** Like {@link #overlay}, and includes the records of the keys that this one was copied from. */
+    public Attributes overlayWithOriginals(ObjectHandle key, Attributes stored) {
+        KeyValidity recorded = of(key).validity();
+        for (ObjectHandle original : KeyCopies.originals(stored)) {
+            recorded = recorded.and(of(original).validity());
+        }
+        return recorded.addedTo(started(of(key), stored));
+    }
+
+    private static Attributes started(StateRecord record, Attributes stored) {
+        return record.earlyStartMillis()
+                .filter(millis -> millis < KeyDates.startMillis(stored))
+                .map(millis -> stored.toBuilder()
+                        .put(AttributeType.START_DATE, KeyDates.dateOf(millis))
+                        .build())
+                .orElse(stored);
+    }
 
     /** What remains after the object was destroyed. */
     public KeyStates without(ObjectHandle object) {
-        return this;
+        if (!records.containsKey(object)) {
+            return this;
+        }
+        return destroyed.size() < MAX_DESTROYED
+                ? new KeyStates(records, destroyed.plus(object))
+                : new KeyStates(
+                        records.minus(destroyed.first()),
+                        destroyed.minus(destroyed.first()).plus(object));
     }
 
     /** What remains after the token was initialised again or blanked. */

@@ -106,7 +106,13 @@ public enum AttributeType {
     UNWRAP_TEMPLATE(102, Kind.TEMPLATE),
     DERIVE_TEMPLATE(103, Kind.TEMPLATE),
     ENCAPSULATE_TEMPLATE(104, Kind.TEMPLATE),
-    DECAPSULATE_TEMPLATE(105, Kind.TEMPLATE);
+    DECAPSULATE_TEMPLATE(105, Kind.TEMPLATE),
+    /** Vendor-defined: the number of the key's state. It is never stored; see {@code KeyStates#overlay}. */
+    VENDOR_KEY_STATE(110, Kind.NUMBER),
+    /** Vendor-defined: the token keys that a key was copied from; see {@code KeyCopies}. */
+    VENDOR_COPY_OF(111, Kind.BYTES),
+    /** Vendor-defined: the time of a scheduled deactivation, in milliseconds since the epoch. It is never stored. */
+    VENDOR_DEACTIVATION_TIME(112, Kind.NUMBER);
 
     /**
      * The type of a value. A flag is one byte, a number is an unsigned long, bytes are opaque, and the other kinds are

@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
@@ -112,6 +113,10 @@ public sealed interface TokenEvent {
     record ObjectsAttributed(List<ObjectHandle> objects, UserAndTime by) implements TokenEvent {}
 
     record UsesReported(UsageReport report) implements TokenEvent {}
+
+    /** Keys changed their state, which requires level 5. A key whose recorded state forbids the change stays as it is. */
+    record KeyStatesChanged(List<ObjectHandle> keys, StateChange change, StateChange.Effect effect)
+            implements TokenEvent {}
 
     record ObjectChanged(Cause cause, StoredObject object) implements TokenEvent {}
 

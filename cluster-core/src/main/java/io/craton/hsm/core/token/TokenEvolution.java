@@ -80,6 +80,7 @@ final class TokenEvolution {
                         .restamped();
             case TokenEvent.ObjectsAttributed it ->
                 state.withUsage(state.usage().withCreated(it.objects(), it.by()));
+            case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.UsesReported it ->
                 state.withUsage(state.usage().with(it.report(), state.objects()::containsKey));
             case TokenEvent.SealedAgain it -> sealedAgain(state, it);

@@ -10,6 +10,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionRequest;
@@ -83,6 +85,10 @@ final class Samples {
             new TokenEvent.PinUnlocked(Role.SECURITY_OFFICER, CAUSE.request()),
             new TokenEvent.TokenConfigured("täst", 12, CAUSE.request()),
             new TokenEvent.TokenBlanked(CAUSE.request()),
+            new TokenEvent.KeyStatesChanged(
+                    List.of(OBJECT.handle(), ObjectHandle.ofToken(1)),
+                    new StateChange(KeyState.SUSPENDED, "prüfen", new UserAndTime(new KeyUser("alice", true), 1_000)),
+                    StateChange.Effect.IMMEDIATE),
             new TokenEvent.ObjectsAttributed(
                     List.of(OBJECT.handle()), new UserAndTime(new KeyUser("alice", true), 1_000)),
             new TokenEvent.UsesReported(new UsageReport(

@@ -76,6 +76,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.SessionEvicted _,
                     TokenEvent.LoginSpent _,
                     TokenEvent.EncryptionsReserved _,
+                    TokenEvent.KeyStatesChanged _,
                     TokenEvent.ObjectsAttributed _,
                     TokenEvent.UsesReported _,
                     TokenEvent.PinUnlocked _,

@@ -6,6 +6,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.time.ClusterTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,10 @@ public interface AdminService {
 
     /** Who created and used the keys of each token. */
     KeyStatisticsService keyStatistics();
+
+    ClusterTime time();
+
+    KeyStateService keyStates();
 
     /** Closes any application's session, in the same way. */
     Outcome<Outcome.Unit> evictSession(SessionHandle session, RequestId by, long deadlineNanos);

@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.TokenCommand;
 import java.time.Clock;
 import java.time.Duration;
@@ -61,13 +62,20 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     private final Supplier<ClusterLevel> level;
     private final NodeFacts facts;
     private final Clock clock;
+    private final ClusterTime time;
     private final Cancellable contact;
 
     private ClusterAdmin(
-            NodeSystem system, TokenAdminService tokens, Supplier<ClusterLevel> level, NodeFacts facts, Clock clock) {
+            NodeSystem system,
+            TokenAdminService tokens,
+            Supplier<ClusterLevel> level,
+            NodeFacts facts,
+            Clock clock,
+            ClusterTime time) {
         this.system = system;
         this.tokens = tokens;
         this.clock = clock;
+        this.time = time;
         this.level = level;
         this.facts = facts;
         this.own = system.spawn(ACTOR_NAME, AdminActor.create(facts, pace));
@@ -127,8 +135,10 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             NewPinSealer newPins,
             Supplier<ClusterLevel> level,
             NodeFacts facts,
-            Clock clock) {
-        return new ClusterAdmin(system, new TokenAdminService(tokens, slots, newPins, level), level, facts, clock);
+            Clock clock,
+            ClusterTime time) {
+        return new ClusterAdmin(
+                system, new TokenAdminService(tokens, slots, newPins, level), level, facts, clock, time);
     }
 
     @Override
@@ -250,6 +260,16 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
         return session.isWellFormed()
                 ? tokens.change(session.slot(), deadlineNanos, new TokenCommand.EvictSession(session, by))
                 : Outcome.refused(Fault.SESSION_HANDLE_INVALID);
+    }
+
+    @Override
+    public ClusterTime time() {
+        return time;
+    }
+
+    @Override
+    public KeyStateService keyStates() {
+        return new KeyStateService(tokens, level);
     }
 
     @Override

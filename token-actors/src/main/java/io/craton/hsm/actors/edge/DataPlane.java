@@ -124,6 +124,8 @@ final class DataPlane {
                 session,
                 use.key(),
                 resolved -> allowed(resolved, operation, use)
+                        .flatMap(_ -> access.states()
+                                .permits(call, session.slot(), resolved.object(), operation, use.mechanism()))
                         .flatMap(_ -> budget.spend(call, session.slot(), resolved.object(), operation, use.mechanism()))
                         .flatMap(_ -> work.apply(resolved)));
     }
@@ -172,8 +174,8 @@ final class DataPlane {
             Call call, EdgeSession session, long number, Operation operation, OperationSpec use) {
         if (operation == Operation.DIGEST) {
             return crypto.begin(operation, use.mechanism(), use.parameters(), null)
-                    .flatMap(parts ->
-                            session.begin(number, new ActiveOperation(operation, Pace.QUICK, parts, List.of())));
+                    .flatMap(parts -> session.begin(
+                            number, new ActiveOperation(operation, use.mechanism(), Pace.QUICK, parts, List.of())));
         }
         return withGrant(
                 call,
@@ -185,6 +187,7 @@ final class DataPlane {
                                 number,
                                 new ActiveOperation(
                                         operation,
+                                        use.mechanism(),
                                         pace(operation, use),
                                         parts,
                                         List.of(new ActiveOperation.KeyInUse(use.key(), resolved))))));
@@ -261,19 +264,22 @@ final class DataPlane {
         }
         ActiveOperation next = begun.with(key);
         EdgeObject object = key.resolved().object();
-        return ObjectRules.digestible(object.attributes()).flatMap(_ -> {
-            if (!session.replaceOperation(number, begun, next)) {
-                return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
-            }
-            try (Secret value = object.material().orElseThrow()) {
-                return dispatcher
-                        .onCallerThread(
-                                call,
-                                Pace.QUICK,
-                                () -> value.withBytes(bytes -> next.parts().update(bytes, 0, bytes.length)))
-                        .map(_ -> Outcome.Unit.UNIT);
-            }
-        });
+        return ObjectRules.digestible(object.attributes())
+                .flatMap(_ -> checkState(call, session, begun, key))
+                .flatMap(_ -> {
+                    if (!session.replaceOperation(number, begun, next)) {
+                        return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
+                    }
+                    try (Secret value = object.material().orElseThrow()) {
+                        return dispatcher
+                                .onCallerThread(
+                                        call,
+                                        Pace.QUICK,
+                                        () -> value.withBytes(
+                                                bytes -> next.parts().update(bytes, 0, bytes.length)))
+                                .map(_ -> Outcome.Unit.UNIT);
+                    }
+                });
     }
 
     /** Ends an operation with {@code last}, even if that fails. */
@@ -306,7 +312,8 @@ final class DataPlane {
     private Outcome<Outcome.Unit> checkKeys(Call call, EdgeSession session, ActiveOperation operation) {
         Outcome<Outcome.Unit> outcome = Outcome.OK;
         for (ActiveOperation.KeyInUse key : operation.keys()) {
-            outcome = outcome.flatMap(_ -> checkKeys(call, session, key));
+            outcome = outcome.flatMap(_ -> checkKeys(call, session, key))
+                    .flatMap(_ -> checkState(call, session, operation, key));
         }
         return outcome;
     }
@@ -321,6 +328,18 @@ final class DataPlane {
         }
         return access.openKey(call, session, key.handle())
                 .flatMap(_ -> key.resolved().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
+    }
+
+    /** The end date of a key can pass during an operation. */
+    private Outcome<Outcome.Unit> checkState(
+            Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
+        return access.states()
+                .permits(
+                        call,
+                        session.handle().slot(),
+                        key.resolved().object(),
+                        operation.operation(),
+                        operation.mechanism());
     }
 
     /** The grants may have changed since the operation began. */

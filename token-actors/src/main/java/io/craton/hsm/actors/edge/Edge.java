@@ -12,6 +12,7 @@ import io.craton.hsm.actors.usage.CountingHsm;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -85,6 +86,7 @@ public final class Edge implements AutoCloseable {
             CryptoDispatcher dispatcher,
             int slots,
             MinorityPolicy minority,
+            ClusterTime time,
             Supplier<ClusterLevel> level,
             BooleanSupplier isOperational) {
         Sealer transit = clusterKey.sealer(Purpose.LEASE);
@@ -125,6 +127,7 @@ public final class Edge implements AutoCloseable {
                 builtIn,
                 new ApprovedKeyFilter(crypto.isInApprovedMode(), level),
                 new TokenSearch(client, consensus.self(), level),
+                new KeyStateGate(client, tokens, time, level, consensus.self()),
                 consensus.self());
         OperationMeter meter = new OperationMeter();
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, transit);

@@ -5,7 +5,10 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
@@ -15,6 +18,7 @@ import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.seal.KeyFingerprint;
 import io.craton.hsm.crypto.seal.Sealer;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,9 @@ final class EdgeObject implements AutoCloseable {
     private final Sealer sealer;
     private final byte[] context;
     private final boolean needsPinPerUse;
+    private final KeyValidity validity;
+    private final List<ObjectHandle> originals;
+    private final boolean isAlwaysActive;
     private @Nullable Outcome<UsableKey> loaded;
     private volatile @Nullable EncryptionAllowance allowance;
     private volatile @Nullable Octets fingerprint;
@@ -43,6 +50,9 @@ final class EdgeObject implements AutoCloseable {
         this.sealer = sealer;
         this.context = SealContext.of(slot, uid, true);
         this.needsPinPerUse = attributes.flag(AttributeType.ALWAYS_AUTHENTICATE);
+        this.validity = KeyValidity.of(attributes);
+        this.originals = KeyCopies.originals(attributes);
+        this.isAlwaysActive = validity.equals(KeyValidity.UNRESTRICTED) && originals.isEmpty();
     }
 
     Octets uid() {
@@ -60,6 +70,21 @@ final class EdgeObject implements AutoCloseable {
             name = known;
         }
         return known;
+    }
+
+    /** The dates and the recorded state of this object alone; see {@link KeyStateGate}. */
+    KeyValidity validity() {
+        return validity;
+    }
+
+    /** The token keys that this key was copied from. */
+    List<ObjectHandle> originals() {
+        return originals;
+    }
+
+    /** Whether the object has no dates, no recorded state and no originals. */
+    boolean isAlwaysActive() {
+        return isAlwaysActive;
     }
 
     boolean isPrivate() {

@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.HeldLease;
 import io.craton.hsm.core.lease.HeldLease.Entries;
 import io.craton.hsm.core.lease.SearchCache;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class EdgeToken {
      * for other nodes.
      */
     private final Map<ApplicationId, Role> logins = new ConcurrentHashMap<>();
+
+    /** The recorded states of the keys that copies were made from. */
+    private final Map<ObjectHandle, KeyValidity> originals = new ConcurrentHashMap<>();
 
     private final SearchCache searches = new SearchCache(System.nanoTime());
 
@@ -150,6 +154,24 @@ final class EdgeToken {
         }
     }
 
+    /** The recorded state of a key, if this node knows it for certain. */
+    @Nullable
+    KeyValidity original(ObjectHandle key) {
+        // The lease is checked first: a new lease is set only after the entries that it does not cover are dropped.
+        return isLeased() ? originals.get(key) : null;
+    }
+
+    /** Caches the recorded state of a key, in the same way as an object. */
+    synchronized void store(TokenReply.LeasedKeyState reply, long askedNanos) {
+        granted(reply.term(), reply.stamp(), askedNanos);
+        if (lease.covers(reply.term(), reply.stamp())) {
+            if (originals.size() >= MAX_OBJECTS) {
+                originals.clear();
+            }
+            originals.put(reply.key(), reply.validity());
+        }
+    }
+
     /** Caches the login that the leader reports for a session. */
     synchronized void store(ApplicationId application, TokenReply.SessionFacts reply) {
         if (lease.covers(reply.term(), reply.stamp())) {
@@ -178,8 +200,10 @@ final class EdgeToken {
         if (revision.entries() == Entries.DROP_ALL) {
             dropAllObjects();
             logins.clear();
+            originals.clear();
         } else if (revision.entries() == Entries.DROP_NAMED) {
             namedApplications.forEach(logins::remove);
+            namedObjects.forEach(originals::remove);
             for (ObjectHandle handle : namedObjects) {
                 EdgeObject object = objects.remove(handle);
                 if (object != null) {

@@ -48,7 +48,13 @@ final class KeyTransport {
     }
 
     Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectHandle key) {
-        return access.withKey(call, session, key, resolved -> wrap(call, session, use, resolved));
+        return access.withKey(
+                call,
+                session,
+                key,
+                resolved -> access.states()
+                        .mayLeave(call, session.slot(), resolved.object())
+                        .flatMap(_ -> wrap(call, session, use, resolved)));
     }
 
     private Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectResolver.Resolved key) {
@@ -115,6 +121,8 @@ final class KeyTransport {
         for (ObjectHandle handle : use.parameters().otherKeys()) {
             Outcome<Outcome.Unit> added = access.openKey(call, session, handle)
                     .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
+                            .flatMap(_ -> access.states()
+                                    .permits(call, session.slot(), other.object(), Operation.DERIVE, use.mechanism()))
                             .flatMap(_ -> call.rules()
                                     .enforce(ObjectRules.checkDeriveInput(
                                             use.parameters(), other.object().attributes())))

@@ -72,6 +72,7 @@ final class ObjectResolver {
     private final BuiltInObjects builtIn;
     private final ApprovedKeyFilter keys;
     private final GrantChecks grants;
+    private final KeyStateGate states;
     private final String self;
 
     ObjectResolver(
@@ -82,7 +83,9 @@ final class ObjectResolver {
             BuiltInObjects builtIn,
             ApprovedKeyFilter keys,
             TokenSearch search,
+            KeyStateGate states,
             String self) {
+        this.states = states;
         this.tokens = tokens;
         this.registry = registry;
         this.sessions = sessions;
@@ -91,6 +94,10 @@ final class ObjectResolver {
         this.keys = keys;
         this.grants = new GrantChecks(this::attributesOf, search, sessions, replica);
         this.self = self;
+    }
+
+    KeyStateGate states() {
+        return states;
     }
 
     GrantChecks grants() {
@@ -158,7 +165,7 @@ final class ObjectResolver {
     }
 
     Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle) {
-        Outcome<Resolved> opened = asKey(open(call, session, handle));
+        Outcome<Resolved> opened = withOriginals(call, session, asKey(open(call, session, handle)));
         if (call.access().policy().isUnrestricted(session.handle().slot())) {
             return opened;
         }
@@ -188,6 +195,13 @@ final class ObjectResolver {
                 return Outcome.refused(Fault.DEVICE_ERROR);
             }
         }
+    }
+
+    private Outcome<Resolved> withOriginals(Call call, EdgeSession session, Outcome<Resolved> opened) {
+        return opened instanceof Outcome.Done<Resolved>(Resolved key)
+                        && !key.object().isAlwaysActive()
+                ? states.following(call, session.handle().slot(), key)
+                : opened;
     }
 
     private Outcome<Resolved> asKey(Outcome<Resolved> opened) {

@@ -11,6 +11,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
@@ -64,13 +65,33 @@ final class ObjectService {
         return registry.session(call, session)
                 .flatMap(here -> access.open(call, here, handle)
                         .flatMap(resolved -> access.mayUse(call, here, handle, resolved.object())
-                                .flatMap(mayUse -> answers(resolved.object(), types, mayUse))));
+                                .flatMap(mayUse -> stateAnswer(call, session, resolved.object(), types)
+                                        .flatMap(state -> answers(resolved.object(), types, mayUse, state)))));
+    }
+
+    /** The value of CKA_VENDOR_KEY_STATE, if it is wanted. It depends on the time, so it is computed for each request. */
+    private Outcome<AttributeAnswer> stateAnswer(
+            Call call, SessionHandle session, EdgeObject object, List<AttributeType> types) {
+        return types.contains(AttributeType.VENDOR_KEY_STATE)
+                        && object.attributes()
+                                .objectClass()
+                                .filter(ObjectClass::isKey)
+                                .isPresent()
+                ? access.states()
+                        .state(call, session.slot(), object)
+                        .map(state -> new AttributeAnswer.Value(AttributeValue.of(state.id())))
+                : Outcome.done(new AttributeAnswer.Absent());
     }
 
     /** @param mayUse whether the grants allow reading key material and the value of a data object */
-    private Outcome<List<AttributeAnswer>> answers(EdgeObject object, List<AttributeType> types, boolean mayUse) {
+    private Outcome<List<AttributeAnswer>> answers(
+            EdgeObject object, List<AttributeType> types, boolean mayUse, AttributeAnswer state) {
         List<AttributeAnswer> answers = new ArrayList<>(types.size());
         for (AttributeType type : types) {
+            if (type == AttributeType.VENDOR_KEY_STATE) {
+                answers.add(state);
+                continue;
+            }
             Outcome<AttributeAnswer> next = mayUse || !isContent(object.attributes(), type)
                     ? answer(object, type)
                     : Outcome.done(new AttributeAnswer.Sensitive());

@@ -10,6 +10,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
@@ -96,7 +97,16 @@ final class ReplicaObjects implements AutoCloseable {
                 EdgeObject object = new EdgeObject(
                         slot,
                         stored.uid(),
-                        AttributesCodec.decode(stored.attributes().toByteArray()),
+                        state
+                                .lifecycles()
+                                .states()
+                                .overlayWithOriginals(
+                                        stored.handle(),
+                                        AttributesCodec.decode(
+                                                stored.attributes().toByteArray()))
+                                .toBuilder()
+                                .remove(AttributeType.VENDOR_COPY_OF)
+                                .build(),
                         stored.material(),
                         sealer);
                 if (!object.needsMajority()) {

@@ -18,6 +18,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -345,6 +346,8 @@ final class SessionService {
                     TokenReply.ReservedForAnyKey _,
                     TokenReply.Described _,
                     TokenReply.Statistics _,
+                    TokenReply.LeasedKeyState _,
+                    TokenReply.KeyStateRead _,
                     TokenReply.Busiest _,
                     TokenReply.Inspected _,
                     TokenReply.Applications _,
@@ -364,6 +367,8 @@ final class SessionService {
     Outcome<Outcome.Unit> mayBecome(Call call, SessionHandle handle, Attributes before, Attributes after) {
         return readableByAll(after)
                 .flatMap(_ -> entrusted(call, handle, before, after))
+                .flatMap(_ -> call.rules()
+                        .enforce(KeyDates.checkChange(before, after).filter(_ -> Feature.KEY_STATES.isIn(level.get()))))
                 .flatMap(_ -> call.rules().enforce(keyPolicy.get().checkChange(before, after)));
     }
 

@@ -99,6 +99,7 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.ObjectChanged _,
                     TokenEvent.ObjectDestroyed _,
                     TokenEvent.EncryptionsReserved _,
+                    TokenEvent.KeyStatesChanged _,
                     TokenEvent.ObjectsAttributed _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> List.of();

@@ -181,6 +181,7 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.ApplicationEvicted _,
                         TokenEvent.SessionEvicted _,
                         TokenEvent.EncryptionsReserved _,
+                        TokenEvent.KeyStatesChanged _,
                         TokenEvent.ObjectsAttributed _,
                         TokenEvent.UsesReported _,
                         TokenEvent.SealedAgain _ -> {

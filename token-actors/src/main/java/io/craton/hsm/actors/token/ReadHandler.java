@@ -67,6 +67,9 @@ final class ReadHandler {
                         taken -> taken.isShownTo(it.application()),
                         now -> it.replyTo().tell(reader.session(now, it)));
             case TokenMessage.LeaseObject it -> lease(state, it);
+            case TokenMessage.LeaseKeyState it -> lease(it);
+            case TokenMessage.ReadKeyState it ->
+                whenGone(taken -> taken.concerns(it.key()), now -> it.replyTo().tell(reader.keyState(now, it.key())));
             case TokenMessage.LendKey it ->
                 whenGone(
                         taken -> taken.isShownTo(it.application(), it.key()),
@@ -103,6 +106,15 @@ final class ReadHandler {
                 }
             });
         }
+    }
+
+    private void lease(TokenMessage.LeaseKeyState it) {
+        whileLeadingForVoter(it.node(), it.replyTo(), now -> {
+            if (!revocations.defers(
+                    taken -> taken.concerns(it.key()), () -> context.getSelf().tell(it))) {
+                it.replyTo().tell(reader.lease(now, it));
+            }
+        });
     }
 
     /**

@@ -64,6 +64,7 @@ final class RevokedAccess {
             case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _ -> fromStamp = Revocation.NO_STAMP;
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());
+            case TokenEvent.KeyStatesChanged it -> objects.addAll(it.keys());
             case TokenEvent.LoggedIn it -> applications.add(it.cause().request().application());
             case TokenEvent.LockedOut it -> out(it.cause().request().application());
             case TokenEvent.LoggedOut it -> out(it.cause().request().application());

@@ -119,7 +119,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 environment.pinIterations(),
                 vault,
                 new PinHost());
-        this.reader = new TokenReader(term, vault, revocations, environment.keyPolicy());
+        this.reader = new TokenReader(term, vault, revocations, environment.keyPolicy(), environment.level());
         this.reads = new ReadHandler(
                 context,
                 environment.consensus(),
@@ -219,6 +219,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             case TokenMessage.ChangePin it -> pins.changePin(state, it);
             case TokenMessage.ChangeAttributes it ->
                 enqueue(now -> reader.changed(now, it), answering(true, it.replyTo()));
+            case TokenMessage.ChangeKeyState it -> changeKeyState(it);
             case TokenMessage.ReserveEncryptions it ->
                 enqueue(
                         new TokenCommand.ReserveEncryptions(it.key(), TokenLimits.MAX_ENCRYPTIONS),
@@ -247,6 +248,13 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             case TokenMessage.Internal.Continue it -> it.next().accept(state);
         }
         return Effect().none();
+    }
+
+    /** Even a change that is already recorded is answered only when no lease holder can ignore it. */
+    private void changeKeyState(TokenMessage.ChangeKeyState it) {
+        enqueue(
+                now -> reader.keyStates(now).change(it.key(), it.change(), it.liftsMillis()),
+                (now, decided) -> whenSafe(now, true, () -> it.replyTo().tell(replyOf(decided.decision()))));
     }
 
     /** Reseals one batch, and messages itself until nothing is left. */

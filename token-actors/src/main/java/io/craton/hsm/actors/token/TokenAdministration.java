@@ -73,6 +73,8 @@ final class TokenAdministration {
             AttributeType.PUBLIC_KEY_INFO,
             AttributeType.START_DATE,
             AttributeType.END_DATE,
+            AttributeType.VENDOR_KEY_STATE,
+            AttributeType.VENDOR_DEACTIVATION_TIME,
             AttributeType.VENDOR_FIPS_APPROVED,
             AttributeType.DESTROYABLE);
 
@@ -194,7 +196,8 @@ final class TokenAdministration {
             Optional<Attributes> seen = reader.seenBy(it.application(), reached, state)
                     .filter(attributes -> attributes.matches(it.wanted()) && hasLabel(attributes, part));
             if (seen.isPresent()) {
-                found.add(new ObjectSummary(reached, shown(seen.get())));
+                found.add(new ObjectSummary(
+                        reached, shown(state.lifecycles().states().overlayWithOriginals(reached, seen.get()))));
                 text += length(seen.get(), AttributeType.LABEL)
                         + length(seen.get(), AttributeType.ID)
                         + length(seen.get(), AttributeType.PUBLIC_KEY_INFO);

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.util.List;
@@ -33,5 +34,6 @@ public record TokenEnvironment(
         Function<String, ActorRef<EdgeMessage>> edges,
         Supplier<KeyPolicy> keyPolicy,
         int pinIterations,
+        ClusterTime time,
         Supplier<ClusterLevel> level,
         BooleanSupplier isOperational) {}

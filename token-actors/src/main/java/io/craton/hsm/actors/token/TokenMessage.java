@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -169,6 +170,17 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param key the fingerprint of the key's value
      */
     record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#change}. Requires level 5. */
+    record ChangeKeyState(ObjectHandle key, StateChange change, long liftsMillis, ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    /** Requires level 5. */
+    record ReadKeyState(ObjectHandle key, ActorRef<TokenReply> replyTo) implements Question {}
+
+    /** Requests a lease and the recorded state of a key, which need not exist any more. Requires level 5. */
+    record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
+            implements Question {}
 
     /** A read-only request from an operator. */
     sealed interface Administrative extends Question {}

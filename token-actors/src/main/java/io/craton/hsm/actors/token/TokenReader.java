@@ -9,10 +9,13 @@ import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.access.RelatedObjects;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -20,6 +23,7 @@ import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.EncryptionLedger;
+import io.craton.hsm.core.token.KeyStateDecisions;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
@@ -50,8 +54,15 @@ final class TokenReader {
     private final ObjectVault vault;
     private final Revocations revocations;
     private final Supplier<KeyPolicy> keyPolicy;
+    private final Supplier<ClusterLevel> level;
 
-    TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyPolicy> keyPolicy) {
+    TokenReader(
+            long term,
+            ObjectVault vault,
+            Revocations revocations,
+            Supplier<KeyPolicy> keyPolicy,
+            Supplier<ClusterLevel> level) {
+        this.level = level;
         this.term = term;
         this.vault = vault;
         this.revocations = revocations;
@@ -209,6 +220,23 @@ final class TokenReader {
         return new TokenReply.Renewed(term, state.stamp(), grant);
     }
 
+    KeyStateDecisions keyStates(TokenState state) {
+        return new KeyStateDecisions(state, object -> vault.peek(object, state));
+    }
+
+    TokenReply keyState(TokenState state, ObjectHandle key) {
+        return keyStates(state)
+                .status(key)
+                .<TokenReply>map(TokenReply.KeyStateRead::new)
+                .orElseGet(() -> new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID));
+    }
+
+    TokenReply lease(TokenState state, TokenMessage.LeaseKeyState it) {
+        revocations.granted(it.node(), it.heldStamp());
+        return new TokenReply.LeasedKeyState(
+                it.key(), state.lifecycles().states().of(it.key()).validity(), term, state.stamp());
+    }
+
     /** The object with a lease. */
     TokenReply lease(TokenState state, TokenMessage.LeaseObject it) {
         TokenReply reply = object(state, it, true);
@@ -264,7 +292,7 @@ final class TokenReader {
                 handle,
                 granted,
                 object.get().uid(),
-                attributes,
+                state.lifecycles().states().overlay(handle, attributes),
                 withMaterial.test(attributes) ? vault.materialForLease(object.get(), state) : Optional.empty(),
                 state.login(application),
                 term,
@@ -289,6 +317,7 @@ final class TokenReader {
         Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
                 .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
                         .or(() -> keyPolicy.get().checkChange(current, next))
+                        .or(() -> KeyDates.checkChange(current, next).filter(_ -> Feature.KEY_STATES.isIn(level.get())))
                         .map(rule -> Outcome.<Attributes>refused(rule.fault()))
                         .orElseGet(() -> Outcome.done(next)));
         return switch (changed) {

@@ -14,6 +14,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.usage.KeyStatistics;
@@ -62,6 +64,11 @@ public sealed interface TokenReply extends ClusterMessage {
             long term,
             long stamp)
             implements TokenReply {}
+
+    /** The recorded state of a key at {@code stamp}, with a lease. */
+    record LeasedKeyState(ObjectHandle key, KeyValidity validity, long term, long stamp) implements TokenReply {}
+
+    record KeyStateRead(KeyStatus status) implements TokenReply {}
 
     record Described(TokenDescription token) implements TokenReply {}
 

@@ -23,6 +23,7 @@ import io.craton.hsm.actors.agreed.RevisionActor;
 import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.actors.shard.ToSlot;
+import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
@@ -37,6 +38,11 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -245,6 +251,21 @@ public final class MessageRegistry {
             new Entry(481, QuestionActor.Answer.class),
             new Entry(490, OperationUse.class));
 
+    /** 600 to 619: key states and cluster time. */
+    private static final List<Entry> KEY_STATES = List.of(
+            new Entry(600, ClusterClock.Ask.class),
+            new Entry(601, ClusterClock.Reading.class),
+            new Entry(602, TokenMessage.ChangeKeyState.class),
+            new Entry(603, TokenMessage.ReadKeyState.class),
+            new Entry(604, TokenMessage.LeaseKeyState.class),
+            new Entry(605, TokenReply.LeasedKeyState.class),
+            new Entry(606, TokenReply.KeyStateRead.class),
+            new Entry(607, KeyState.class),
+            new Entry(608, StateChange.class),
+            new Entry(609, StateRecord.class),
+            new Entry(610, KeyValidity.class),
+            new Entry(611, KeyStatus.class));
+
     /** 500 to 599: cluster-wide states. */
     private static final List<Entry> AGREED = List.of(
             new Entry(500, AgreedMessage.Read.class),
@@ -259,7 +280,7 @@ public final class MessageRegistry {
             new Entry(515, RevisionActor.Reached.class));
 
     private static final MessageRegistry STANDARD =
-            new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED)
+            new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES)
                     .flatMap(List::stream)
                     .toList());
 

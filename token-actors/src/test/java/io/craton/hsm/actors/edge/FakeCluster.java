@@ -38,12 +38,14 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -78,6 +80,7 @@ public final class FakeCluster implements AutoCloseable {
 
     private final Map<String, NodeSystem> systems = new HashMap<>();
     private final Map<String, HsmNode> nodes = new HashMap<>();
+    private final Map<String, Duration> clockOffsets = new ConcurrentHashMap<>();
     private final Map<String, AdminService> admins = new HashMap<>();
     private final Map<String, ClusterKey> keys = new HashMap<>();
     private final Map<String, AgreedStates> tallies = new HashMap<>();
@@ -146,7 +149,8 @@ public final class FakeCluster implements AutoCloseable {
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,
                 name.equals("n3") ? MinorityPolicy.VERIFY_ONLY : MinorityPolicy.REFUSE,
-                () -> level);
+                () -> level,
+                () -> Instant.now().plus(clockOffsets.getOrDefault(name, Duration.ZERO)));
         AdminService admin = node.startAdmin(system, consensus.viewOf(name), new FakeFacts(name), Clock.systemUTC());
         synchronized (nodes) {
             admins.put(name, admin);
@@ -354,5 +358,10 @@ public final class FakeCluster implements AutoCloseable {
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return shared();
         }
+    }
+
+    /** Sets the time of day of one node ahead or back. */
+    void clockOffset(String name, Duration offset) {
+        clockOffsets.put(name, offset);
     }
 }

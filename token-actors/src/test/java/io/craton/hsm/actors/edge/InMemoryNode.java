@@ -41,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,6 +74,7 @@ public final class InMemoryNode {
     private final KeyUseCollector keyUses;
     private final ApplicationId officer;
     private long sequence;
+    private volatile Duration clockOffset = Duration.ZERO;
 
     /** Whether no PIN has been set since the demo token was created. */
     private volatile boolean hasDemoPins;
@@ -99,7 +101,8 @@ public final class InMemoryNode {
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,
                 MinorityPolicy.REFUSE,
-                () -> level);
+                () -> level,
+                () -> Instant.now().plus(clockOffset));
         service = new ForwardingHsm(node.service()) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
@@ -151,6 +154,7 @@ public final class InMemoryNode {
     /** Returns the node with all sessions closed and both tokens uninitialised. */
     public static InMemoryNode blank() {
         InMemoryNode node = shared();
+        node.clockOffset(Duration.ZERO);
         node.erase(DEMO);
         node.erase(SECOND);
         return node;
@@ -159,6 +163,7 @@ public final class InMemoryNode {
     /** Like {@link #blank}, but slot 0 holds an empty token labelled "demo". */
     public static InMemoryNode withDemoToken() {
         InMemoryNode node = shared();
+        node.clockOffset(Duration.ZERO);
         node.erase(SECOND);
         node.evictAll(DEMO);
         if (!node.isDemoTokenUnchanged()) {
@@ -210,6 +215,11 @@ public final class InMemoryNode {
         TestApplication.assertRefused(
                 service.ask(call(), new HsmRequest.Login(session, Role.USER, pin("wrong"))), Fault.PIN_INCORRECT);
         ask(new HsmRequest.CloseSession(session));
+    }
+
+    /** Moves the cluster time, until the node is reset. */
+    public void clockOffset(Duration offset) {
+        clockOffset = offset;
     }
 
     public HsmService service() {

@@ -283,6 +283,11 @@ final class ObjectSchema {
         return storage()
                 .with(AttributeType.KEY_TYPE, fixed(REQUIRED, OPTIONAL))
                 .with(optional(FREE, EMPTY), AttributeType.ID, AttributeType.START_DATE, AttributeType.END_DATE)
+                .with(
+                        byToken(),
+                        AttributeType.VENDOR_KEY_STATE,
+                        AttributeType.VENDOR_COPY_OF,
+                        AttributeType.VENDOR_DEACTIVATION_TIME)
                 .with(AttributeType.DERIVE, optional(FREE, NO))
                 .with(AttributeType.ALLOWED_MECHANISMS, optional(NEVER))
                 .with(

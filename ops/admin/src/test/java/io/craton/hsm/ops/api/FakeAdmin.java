@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.DrainAnswer;
+import io.craton.hsm.actors.admin.KeyStateService;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.admin.MembersAnswer;
 import io.craton.hsm.actors.admin.NewNode;
@@ -26,6 +27,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.TokenCommand;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +52,16 @@ final class FakeAdmin implements AdminService {
     @Override
     public KeyStatisticsService keyStatistics() {
         return real.keyStatistics();
+    }
+
+    @Override
+    public ClusterTime time() {
+        return real.time();
+    }
+
+    @Override
+    public KeyStateService keyStates() {
+        return real.keyStates();
     }
 
     @Override

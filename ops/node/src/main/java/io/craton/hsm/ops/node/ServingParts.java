@@ -162,7 +162,8 @@ final class ServingParts implements AutoCloseable {
                     configuration.crypto().threads(),
                     configuration.crypto().pinIterations(),
                     configuration.gateway().minority(),
-                    level::get));
+                    level::get,
+                    Clock.systemUTC()));
             ClusterAdmin admin = started.add(node.startAdmin(system, consensus, facts, Clock.systemUTC()));
             audit.cluster().connect(QuestionActor.start(system, admin::lastKnown, level::get, audit.cluster()::answer));
             AgreedStates agreed = started.add(AgreedStates.start(system, consensus, ClusterStates.AGREED));

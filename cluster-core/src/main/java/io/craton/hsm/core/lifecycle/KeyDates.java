@@ -1,0 +1,56 @@
+package io.craton.hsm.core.lifecycle;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyRule;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+
+/** CKA_START_DATE and CKA_END_DATE of keys. They are days in UTC, and both days belong to the active period. */
+public final class KeyDates {
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+    private KeyDates() {}
+
+    /** Applications may shorten the active period of a key, but never extend it. */
+    public static Optional<KeyRule> checkChange(Attributes before, Attributes after) {
+        boolean isExtended = startMillis(after) < startMillis(before) || endMillis(after) > endMillis(before);
+        return isExtended ? Optional.of(KeyRule.KEY_DATES_EXTENDED) : Optional.empty();
+    }
+
+    static long startMillis(Attributes key) {
+        return millis(key, AttributeType.START_DATE).orElse(Long.MIN_VALUE);
+    }
+
+    /** The first millisecond after the end date. */
+    static long endMillis(Attributes key) {
+        return millis(key, AttributeType.END_DATE).map(day -> day + DAY_MILLIS).orElse(Long.MAX_VALUE);
+    }
+
+    /** A CK_DATE may name a day that its month does not have, which means the last day of the month. */
+    public static Optional<LocalDate> date(Attributes object, AttributeType type) {
+        return object.bytes(type).filter(date -> !date.isEmpty()).map(date -> {
+            int digits = Integer.parseInt(new String(date.toByteArray(), StandardCharsets.US_ASCII));
+            YearMonth month = YearMonth.of(digits / 10_000, digits / 100 % 100);
+            return month.atDay(Math.min(digits % 100, month.lengthOfMonth()));
+        });
+    }
+
+    /** The dates of certificates are only information. */
+    private static Optional<Long> millis(Attributes key, AttributeType type) {
+        return date(key, type)
+                .filter(_ -> key.objectClass().filter(ObjectClass::isKey).isPresent())
+                .map(date -> date.toEpochDay() * DAY_MILLIS);
+    }
+
+    static Octets dateOf(long millis) {
+        String digits = LocalDate.ofEpochDay(millis / DAY_MILLIS).format(DateTimeFormatter.BASIC_ISO_DATE);
+        return Octets.copyOf(digits.getBytes(StandardCharsets.US_ASCII));
+    }
+}

@@ -1,0 +1,85 @@
+package io.craton.hsm.core.lifecycle;
+
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.KeyRule;
+import java.util.Optional;
+
+/**
+ * Everything that the state of a key depends on, except the time.
+ *
+ * @param recorded active, suspended, deactivated or compromised
+ * @param startMillis the start of the active period, since the epoch
+ * @param endMillis the first millisecond after it
+ */
+public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
+    public static final KeyValidity UNRESTRICTED = new KeyValidity(KeyState.ACTIVE, Long.MIN_VALUE, Long.MAX_VALUE);
+
+    /** @param key with the {@linkplain KeyStates#overlay overlay} of its token, as in leases and lists */
+    public static KeyValidity of(Attributes key) {
+        return new KeyValidity(
+                key.number(AttributeType.VENDOR_KEY_STATE)
+                        .map(id -> KeyState.withId(id).orElseThrow())
+                        .orElse(KeyState.ACTIVE),
+                KeyDates.startMillis(key),
+                Math.min(
+                        KeyDates.endMillis(key),
+                        key.number(AttributeType.VENDOR_DEACTIVATION_TIME).orElse(Long.MAX_VALUE)));
+    }
+
+    /** Writes the recorded state and the end into the attributes. */
+    Attributes addedTo(Attributes key) {
+        if (equals(UNRESTRICTED)) {
+            return key;
+        }
+        Attributes.Builder all = key.toBuilder().put(AttributeType.VENDOR_KEY_STATE, recorded.id());
+        return (endMillis == Long.MAX_VALUE ? all : all.put(AttributeType.VENDOR_DEACTIVATION_TIME, endMillis)).build();
+    }
+
+    public boolean dependsOnTime() {
+        return startMillis != Long.MIN_VALUE || endMillis != Long.MAX_VALUE;
+    }
+
+    /** The restrictions of both. */
+    public KeyValidity and(KeyValidity other) {
+        return new KeyValidity(
+                recorded.id() >= other.recorded.id() ? recorded : other.recorded,
+                Math.max(startMillis, other.startMillis),
+                Math.min(endMillis, other.endMillis));
+    }
+
+    public KeyState stateAt(long millis) {
+        if (recorded == KeyState.COMPROMISED || recorded == KeyState.DEACTIVATED) {
+            return recorded;
+        }
+        if (millis >= endMillis) {
+            return KeyState.DEACTIVATED;
+        }
+        return millis < startMillis ? KeyState.PRE_ACTIVE : recorded;
+    }
+
+    /**
+     * The rule that forbids this use, if any. No state makes a key usable before its start. Decryption with raw RSA
+     * is the same computation as signing, so only an active key may do it.
+     */
+    public Optional<KeyRule> checkUse(Operation operation, Mechanism mechanism, long millis) {
+        KeyState state = stateAt(millis);
+        boolean couldSign =
+                mechanism == Mechanism.RSA_X_509 && (operation == Operation.DECRYPT || operation == Operation.UNWRAP);
+        boolean isPermitted = state.permits(operation) && millis >= startMillis && !couldSign;
+        return isPermitted ? Optional.empty() : checkActive(millis);
+    }
+
+    /** The rule that forbids a use that needs an active key, if any. */
+    public Optional<KeyRule> checkActive(long millis) {
+        return switch (stateAt(millis)) {
+            case ACTIVE -> Optional.empty();
+            case PRE_ACTIVE -> Optional.of(KeyRule.KEY_PRE_ACTIVE);
+            case SUSPENDED -> Optional.of(KeyRule.KEY_SUSPENDED);
+            case DEACTIVATED, DESTROYED -> Optional.of(KeyRule.KEY_DEACTIVATED);
+            case COMPROMISED -> Optional.of(KeyRule.KEY_COMPROMISED);
+        };
+    }
+}

@@ -1,0 +1,36 @@
+package io.craton.hsm.core.lifecycle;
+
+import io.craton.hsm.core.usage.UserAndTime;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A change of state that an operator or a rotation made.
+ *
+ * @param to active, suspended, deactivated or compromised
+ * @param by the time is cluster time; for a scheduled deactivation, it is when that takes effect
+ */
+public record StateChange(KeyState to, String reason, UserAndTime by) {
+    public static final int MAX_REASON_BYTES = 256;
+
+    /** How a change applies to a key. */
+    public enum Effect {
+        IMMEDIATE,
+        /** An activation that also overrides CKA_START_DATE. */
+        EARLY_START,
+        /** A deactivation that takes effect at its time, like CKA_END_DATE. */
+        SCHEDULED_END
+    }
+
+    public StateChange {
+        if (to == KeyState.PRE_ACTIVE || to == KeyState.DESTROYED) {
+            throw new IllegalArgumentException("the state " + to.word() + " is not recorded");
+        }
+        if (reason.getBytes(StandardCharsets.UTF_8).length > MAX_REASON_BYTES) {
+            throw new IllegalArgumentException("the reason is longer than " + MAX_REASON_BYTES + " bytes");
+        }
+    }
+
+    public long atMillis() {
+        return by.atMillis();
+    }
+}

@@ -1,0 +1,42 @@
+package io.craton.hsm.core.lifecycle;
+
+import java.util.Optional;
+
+/**
+ * What a token has recorded about the state of one key.
+ *
+ * @param earlyStartMillis when an operator activated the key before its start date
+ * @param scheduledEnd the earliest scheduled deactivation
+ */
+public record StateRecord(
+        Optional<StateChange> last, Optional<Long> earlyStartMillis, Optional<StateChange> scheduledEnd) {
+    public static final StateRecord NONE = new StateRecord(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** The state without regard to any date. */
+    public KeyState state() {
+        return last.map(StateChange::to).orElse(KeyState.ACTIVE);
+    }
+
+    /** The restrictions that do not depend on the attributes of the key. */
+    public KeyValidity validity() {
+        return new KeyValidity(
+                state(), Long.MIN_VALUE, scheduledEnd.map(StateChange::atMillis).orElse(Long.MAX_VALUE));
+    }
+
+    /** Ignores a change that is not a transition, so nothing revives a deactivated or compromised key. */
+    public StateRecord after(StateChange change, StateChange.Effect effect) {
+        boolean isTransition = state().mayBecome(change.to());
+        return switch (effect) {
+            case IMMEDIATE ->
+                isTransition ? new StateRecord(Optional.of(change), earlyStartMillis, scheduledEnd) : this;
+            case EARLY_START ->
+                isTransition || state() == KeyState.ACTIVE
+                        ? new StateRecord(Optional.of(change), Optional.of(change.atMillis()), scheduledEnd)
+                        : this;
+            case SCHEDULED_END ->
+                change.atMillis() < validity().endMillis()
+                        ? new StateRecord(last, earlyStartMillis, Optional.of(change))
+                        : this;
+        };
+    }
+}

@@ -1,0 +1,146 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStates;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Decides an operator's change of the state of a key, and of the keys that share its value. */
+public final class KeyStateDecisions {
+    private final TokenState state;
+    private final Function<StoredObject, Optional<Attributes>> reader;
+
+    /** @param reader returns nothing for a private object while nobody is logged in */
+    public KeyStateDecisions(TokenState state, Function<StoredObject, Optional<Attributes>> reader) {
+        this.state = state;
+        this.reader = reader;
+    }
+
+    /** Includes the dates only of a public object. Empty if the token never had an object with this handle. */
+    public Optional<KeyStatus> status(ObjectHandle key) {
+        if (!key.isWellFormed()
+                || key.isSessionObject()
+                || key.isBuiltIn()
+                || key.value() >>> 1 > state.objectCounter()) {
+            return Optional.empty();
+        }
+        Optional<Attributes> attributes =
+                state.object(key).filter(object -> !object.isPrivate()).flatMap(reader);
+        return Optional.of(
+                new KeyStatus(state.object(key).isPresent(), states().of(key), validity(states(), key, attributes)));
+    }
+
+    /**
+     * Idempotent. The result lists the keys that the change covers.
+     *
+     * <p>Refused: OBJECT_HANDLE_INVALID; KEY_HANDLE_INVALID if the object is not a key; ACTION_PROHIBITED if the change
+     * is not a transition; USER_NOT_LOGGED_IN if the private key that belongs to this object cannot be found.
+     *
+     * @param liftsMillis the time of the suspension that an activation ends, so that a late retry cannot end another
+     */
+    public Decision<TokenEvent> change(ObjectHandle key, StateChange change, long liftsMillis) {
+        Optional<StoredObject> object = state.object(key);
+        if (object.isEmpty()) {
+            return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
+        }
+        Optional<Attributes> attributes = object.flatMap(reader);
+        if (attributes.isPresent() && !isKey(attributes.get())) {
+            return Decision.refused(Fault.KEY_HANDLE_INVALID);
+        }
+        if (object.get().material().isEmpty() && hasHiddenObjects()) {
+            return Decision.refused(Fault.USER_NOT_LOGGED_IN);
+        }
+        KeyState before = validity(states(), key, attributes).stateAt(change.atMillis());
+        StateChange.Effect effect = before == KeyState.PRE_ACTIVE && change.to() == KeyState.ACTIVE
+                ? StateChange.Effect.EARLY_START
+                : StateChange.Effect.IMMEDIATE;
+        List<ObjectHandle> family = attributes.map(it -> family(key, it)).orElse(List.of(key));
+        KeyState after =
+                validity(states().with(family, change, effect), key, attributes).stateAt(change.atMillis());
+        if ((before != change.to() && !before.mayBecome(change.to()))
+                || after != change.to()
+                || liftsAnotherSuspension(key, change, liftsMillis)) {
+            return Decision.refused(Fault.ACTION_PROHIBITED);
+        }
+        List<ObjectHandle> changed = family.stream()
+                .filter(each -> !states().of(each).after(change, effect).equals(states().of(each)))
+                .toList();
+        return new Decision.Accepted<>(
+                changed.isEmpty() ? List.of() : List.of(new TokenEvent.KeyStatesChanged(changed, change, effect)),
+                new Result.Objects(family));
+    }
+
+    private KeyStates states() {
+        return state.lifecycles().states();
+    }
+
+    private static KeyValidity validity(KeyStates states, ObjectHandle key, Optional<Attributes> attributes) {
+        return attributes
+                .map(it -> KeyValidity.of(states.overlayWithOriginals(key, it)))
+                .orElseGet(() -> states.of(key).validity());
+    }
+
+    private boolean hasHiddenObjects() {
+        return state.loginKey().isEmpty() && state.objects().values().stream().anyMatch(StoredObject::isPrivate);
+    }
+
+    private boolean liftsAnotherSuspension(ObjectHandle key, StateChange change, long liftsMillis) {
+        return change.to() == KeyState.ACTIVE
+                && states().of(key)
+                        .last()
+                        .filter(last -> last.to() == KeyState.SUSPENDED && last.atMillis() != liftsMillis)
+                        .isPresent();
+    }
+
+    /**
+     * The key, its originals, and the keys with the same public key. Copies need no record, because they follow their
+     * originals. Private keys come before public ones, which any application could create in large numbers.
+     */
+    private List<ObjectHandle> family(ObjectHandle key, Attributes attributes) {
+        Optional<Octets> publicKey =
+                attributes.bytes(AttributeType.PUBLIC_KEY_INFO).filter(info -> !info.isEmpty());
+        Stream<ObjectHandle> pair = publicKey.isEmpty()
+                ? Stream.empty()
+                : state.objects().values().stream()
+                        .filter(object -> reader.apply(object)
+                                .filter(other -> isKey(other)
+                                        && other.bytes(AttributeType.PUBLIC_KEY_INFO)
+                                                .equals(publicKey))
+                                .isPresent())
+                        .sorted(Comparator.comparing(object -> object.material().isEmpty()))
+                        .map(StoredObject::handle);
+        return Stream.of(Stream.of(key), KeyCopies.originals(attributes).stream(), pair)
+                .flatMap(Function.identity())
+                .distinct()
+                .limit(KeyStates.MAX_KEYS_AT_ONCE)
+                .toList();
+    }
+
+    private static boolean isKey(Attributes object) {
+        return object.objectClass().filter(ObjectClass::isKey).isPresent();
+    }
+
+    /** An original that no longer exists gets a record too, because its other copies follow it. */
+    static TokenState evolve(TokenState state, TokenEvent.KeyStatesChanged it) {
+        KeyStates states = state.lifecycles().states().with(it.keys(), it.change(), it.effect());
+        for (ObjectHandle key : it.keys()) {
+            if (state.object(key).isEmpty() && !states.destroyed().contains(key)) {
+                states = states.without(key);
+            }
+        }
+        return state.withLifecycles(state.lifecycles().with(states)).restamped();
+    }
+}

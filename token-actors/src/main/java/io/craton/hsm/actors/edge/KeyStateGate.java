@@ -1,0 +1,167 @@
+package io.craton.hsm.actors.edge;
+
+import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.token.TokenMessage;
+import io.craton.hsm.actors.token.TokenReply;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.time.ClusterTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Decides whether the state of a key allows a use. The recorded state arrives with the leased object, so a change of
+ * state is revoked like any other change of the object. The states of the originals of a copy are leased separately.
+ * Thread-safe.
+ */
+final class KeyStateGate {
+    /** A node that has just started needs one round trip to learn the cluster time, and repeats a failed one. */
+    private static final Duration TIME_WAIT = Duration.ofSeconds(2);
+
+    private static final Duration TIME_POLL = Duration.ofMillis(20);
+
+    private final TokenClient tokens;
+    private final List<EdgeToken> leases;
+    private final ClusterTime time;
+    private final Supplier<ClusterLevel> level;
+    private final String self;
+
+    /** @param leases by slot */
+    KeyStateGate(
+            TokenClient tokens, List<EdgeToken> leases, ClusterTime time, Supplier<ClusterLevel> level, String self) {
+        this.tokens = tokens;
+        this.leases = leases;
+        this.time = time;
+        this.level = level;
+        this.self = self;
+    }
+
+    /** Refused: KEY_FUNCTION_NOT_PERMITTED; NO_MAJORITY if this node cannot know the state. */
+    Outcome<Outcome.Unit> permits(Call call, SlotId slot, EdgeObject key, Operation operation, Mechanism mechanism) {
+        if (key.isAlwaysActive()) {
+            return Outcome.OK;
+        }
+        return validity(call, slot, key).flatMap(validity -> {
+            long now = time.millis();
+            call.rules().noteState(validity.stateAt(now));
+            return call.rules().enforce(validity.checkUse(operation, mechanism, now));
+        });
+    }
+
+    /** A wrapped key could be unwrapped without its state, so only an active key may leave the token. */
+    Outcome<Outcome.Unit> mayLeave(Call call, SlotId slot, EdgeObject key) {
+        return state(call, slot, key).flatMap(state -> {
+            call.rules().noteState(state);
+            return call.rules()
+                    .enforce(state == KeyState.ACTIVE ? Optional.empty() : Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE));
+        });
+    }
+
+    Outcome<KeyState> state(Call call, SlotId slot, EdgeObject key) {
+        return validity(call, slot, key).map(validity -> validity.stateAt(time.millis()));
+    }
+
+    /** The attributes to store for a copy. A copy of a session key inherits the originals of that key. */
+    Outcome<Attributes> copied(ObjectHandle source, Attributes copy) {
+        boolean isTokenKey = !source.isSessionObject()
+                && copy.objectClass().filter(ObjectClass::isKey).isPresent();
+        // A leader can be ahead of this node's level, and its overlay must not be stored.
+        return isTokenKey && (Feature.KEY_STATES.isIn(level.get()) || copy.has(AttributeType.VENDOR_KEY_STATE))
+                ? KeyCopies.linked(copy, source)
+                : Outcome.done(copy);
+    }
+
+    private Outcome<KeyValidity> validity(Call call, SlotId slot, EdgeObject key) {
+        Outcome<KeyValidity> all = Outcome.done(
+                ignoresDates()
+                        ? new KeyValidity(key.validity().recorded(), Long.MIN_VALUE, Long.MAX_VALUE)
+                        : key.validity());
+        for (ObjectHandle original : key.originals()) {
+            all = all.flatMap(known -> original(call, slot, original).map(known::and));
+        }
+        return all.flatMap(known ->
+                !known.dependsOnTime() || awaitTime(call) ? Outcome.done(known) : Outcome.refused(Fault.NO_MAJORITY));
+    }
+
+    /** A node that does not know the level yet may belong to a cluster that enforces dates. */
+    private boolean ignoresDates() {
+        ClusterLevel known = level.get();
+        return !Feature.KEY_STATES.isIn(known) && !known.equals(ClusterLevel.NONE);
+    }
+
+    private boolean awaitTime(Call call) {
+        for (long polls = 0; !time.isAgreed(); polls++) {
+            if (polls == TIME_WAIT.dividedBy(TIME_POLL) || call.remainingNanos() == 0) {
+                return false;
+            }
+            LockSupport.parkNanos(TIME_POLL.toNanos());
+        }
+        return true;
+    }
+
+    private Outcome<KeyValidity> original(Call call, SlotId slot, ObjectHandle key) {
+        EdgeToken token = leases.get(slot.value());
+        while (true) {
+            KeyValidity known = token.original(key);
+            if (known != null) {
+                return Outcome.done(known);
+            }
+            if (call.remainingNanos() == 0) {
+                return Outcome.refused(Fault.DEVICE_ERROR);
+            }
+            long asked = System.nanoTime();
+            switch (tokens.ask(
+                    slot,
+                    call.deadlineNanos(),
+                    replyTo -> new TokenMessage.LeaseKeyState(key, self, token.stamp(), replyTo))) {
+                case TokenReply.LeasedKeyState leased -> token.store(leased, asked);
+                case TokenReply.Refusal(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case TokenReply other -> throw SessionService.unexpected(other);
+            }
+        }
+    }
+
+    /**
+     * Makes the validity of a resolved copy depend on the states of its originals, so that a result is discarded if one
+     * of them changes meanwhile.
+     */
+    Outcome<ObjectResolver.Resolved> following(Call call, SlotId slot, ObjectResolver.Resolved copy) {
+        Outcome<ObjectResolver.Resolved> all = Outcome.done(copy);
+        for (ObjectHandle key : copy.object().originals()) {
+            all = all.flatMap(inner -> original(call, slot, key)
+                    .map(seen -> new ResolvedCopy(inner, leases.get(slot.value()), key, seen)));
+        }
+        return all;
+    }
+
+    private record ResolvedCopy(ObjectResolver.Resolved copy, EdgeToken token, ObjectHandle original, KeyValidity seen)
+            implements ObjectResolver.Resolved {
+        @Override
+        public EdgeObject object() {
+            return copy.object();
+        }
+
+        @Override
+        public boolean isValid() {
+            return copy.isValid() && seen.equals(token.original(original));
+        }
+    }
+}
