@@ -49,6 +49,12 @@ public interface Consensus {
      */
     long lastChange(int group);
 
+    /**
+     * How often {@code group} was restored from a backup or recovered from a minority. Each time, it may have lost
+     * acknowledged changes. Only the leader may ask.
+     */
+    long epoch(int group);
+
     /** Registers {@code listener} and immediately notifies it of the current state. */
     void addListener(Listener listener);
 

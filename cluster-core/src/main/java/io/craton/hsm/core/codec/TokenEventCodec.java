@@ -121,6 +121,7 @@ public final class TokenEventCodec {
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
             case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
             case TokenEvent.SealedAgain it -> proto.setSealedAgain(proto(it));
+            case TokenEvent.LimitsChanged it -> proto.setLimitsChanged(LimitRecords.write(it.change()));
             case TokenEvent.EncryptionsReserved it ->
                 proto.setEncryptionsReserved(EncryptionsReservedProto.newBuilder()
                         .setKey(it.key().toByteString())
@@ -231,6 +232,7 @@ public final class TokenEventCodec {
             case KEY_STATES_CHANGED -> KeyStateRecords.read(proto.getKeyStatesChanged());
             case USES_REPORTED -> UsageRecords.read(proto.getUsesReported());
             case SEALED_AGAIN -> event(proto.getSealedAgain());
+            case LIMITS_CHANGED -> new TokenEvent.LimitsChanged(LimitRecords.read(proto.getLimitsChanged()));
             case ENCRYPTIONS_RESERVED -> event(proto.getEncryptionsReserved());
             case EVENT_NOT_SET -> throw new CorruptRecordException("token event without a type");
         };

@@ -20,7 +20,7 @@ public enum Fault {
     ENCRYPTED_DATA_INVALID,
     ENCRYPTED_DATA_LEN_RANGE,
     FUNCTION_NOT_SUPPORTED,
-    /** The key has reached its limit of encryptions. */
+    /** The key has reached a usage limit or its limit of encryptions, or its count is unknown after a restore. */
     KEY_EXHAUSTED,
     KEY_FUNCTION_NOT_PERMITTED,
     KEY_HANDLE_INVALID,

@@ -112,7 +112,11 @@ public enum AttributeType {
     /** Vendor-defined: the token keys that a key was copied from; see {@code KeyCopies}. */
     VENDOR_COPY_OF(111, Kind.BYTES),
     /** Vendor-defined: the time of a scheduled deactivation, in milliseconds since the epoch. It is never stored. */
-    VENDOR_DEACTIVATION_TIME(112, Kind.NUMBER);
+    VENDOR_DEACTIVATION_TIME(112, Kind.NUMBER),
+    /** Vendor-defined: the text of the key's {@link io.craton.hsm.core.limit.KeyLimits}. The token stores them apart. */
+    VENDOR_USAGE_LIMITS(120, Kind.BYTES),
+    /** Vendor-defined: the counts of these limits. Never stored; each read asks the token's leader. */
+    VENDOR_USAGE_COUNTS(121, Kind.BYTES);
 
     /**
      * The type of a value. A flag is one byte, a number is an unsigned long, bytes are opaque, and the other kinds are

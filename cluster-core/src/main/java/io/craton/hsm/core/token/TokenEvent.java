@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
@@ -117,6 +118,8 @@ public sealed interface TokenEvent {
     /** Keys changed their state, which requires level 5. A key whose recorded state forbids the change stays as it is. */
     record KeyStatesChanged(List<ObjectHandle> keys, StateChange change, StateChange.Effect effect)
             implements TokenEvent {}
+    /** Usage limits or their counters have changed. Requires level 5. */
+    record LimitsChanged(LimitEvent change) implements TokenEvent {}
 
     record ObjectChanged(Cause cause, StoredObject object) implements TokenEvent {}
 

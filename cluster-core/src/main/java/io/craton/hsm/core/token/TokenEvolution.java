@@ -62,6 +62,7 @@ final class TokenEvolution {
             case TokenEvent.EncryptionsReserved it ->
                 state.withEncryptions(
                         state.encryptions().with(it.key(), it.first() + it.count(), TokenLimits.MAX_COUNTED_KEYS));
+            case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
             case TokenEvent.ObjectsCreated it -> objectsCreated(state, it);
             case TokenEvent.ObjectChanged it ->
                 remember(

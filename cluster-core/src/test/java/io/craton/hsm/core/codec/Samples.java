@@ -12,6 +12,11 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionRequest;
@@ -96,7 +101,23 @@ final class Samples {
                     3,
                     List.of(new UsageReport.Entry(
                             OBJECT.handle(),
-                            new UseCount(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))));
+                            new UseCount(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))),
+            new TokenEvent.LimitsChanged(new LimitEvent.EpochBegan(2)),
+            new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(
+                    OBJECT.handle(),
+                    LimitedKey.UNLIMITED
+                            .with(KeyLimits.parse("sign=100,sign=50/day,one-time-keys=32")
+                                    .orElseThrow())
+                            .after(
+                                    new BlockRequest(OBJECT.handle(), LimitedOperation.SIGN, "node1/0011", 3, 0, 16),
+                                    20_000),
+                    false)),
+            new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(
+                    OBJECT.handle(),
+                    LimitedKey.UNLIMITED
+                            .with(KeyLimits.parse("wrap=1,one-time-keys=32").orElseThrow())
+                            .restored(),
+                    true)));
 
     static final TokenState TOKEN_STATE = new TokenState(
             SLOT,

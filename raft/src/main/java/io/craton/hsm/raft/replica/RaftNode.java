@@ -162,6 +162,11 @@ public final class RaftNode implements AutoCloseable {
         return replica(group).machine().lastChange();
     }
 
+    /** How often the group was restored or recovered. Valid once the replica has caught up. */
+    public long epoch(GroupId group) {
+        return replica(group).machine().store().epoch();
+    }
+
     /**
      * Calls {@code listener} whenever {@link #lastChange} has advanced. It runs on the thread that applies entries, and
      * must neither block nor throw.

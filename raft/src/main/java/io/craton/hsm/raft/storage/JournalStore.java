@@ -2,6 +2,7 @@ package io.craton.hsm.raft.storage;
 
 import io.craton.hsm.raft.GroupId;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,6 +108,12 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         } catch (RocksDBException e) {
             throw new IOException("cannot write to " + directory + ": " + e.getMessage(), e);
         }
+    }
+
+    /** How often the group was restored or recovered. Each time, it may have lost acknowledged changes. */
+    public long epoch() {
+        byte[] stored = get(Keys.EPOCH);
+        return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
     }
 
     AppliedMark applied() {

@@ -26,6 +26,9 @@ final class Keys {
     /** The lowest log index whose forgotten ids are still remembered. */
     static final byte[] SWEPT = {'w'};
 
+    /** How often the group was restored or recovered; absent if never. */
+    static final byte[] EPOCH = {'r'};
+
     private Keys() {}
 
     static byte[] head(String id) {

@@ -6,6 +6,7 @@ import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.membership.PeerRecords;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,7 +154,12 @@ public final class Refounding {
         Path current = target.current(uuid);
         Files.createDirectories(current);
         try (JournalStore store = JournalStore.open(journal, owner, Disk.REAL)) {
-            store.write(new Mutations(store), store.applied().at(at.getTerm(), at.getIndex()));
+            // Part of the first snapshot, so every later member has it and no crash can separate it from the data.
+            Mutations nextEpoch = new Mutations(store);
+            nextEpoch.put(
+                    Keys.EPOCH,
+                    ByteBuffer.allocate(Long.BYTES).putLong(store.epoch() + 1).array());
+            store.write(nextEpoch, store.applied().at(at.getTerm(), at.getIndex()));
             CheckpointStorage snapshots = new CheckpointStorage(Disk.REAL);
             snapshots.init(Disk.parent(current).resolve("sm"), scratch(group));
             snapshots.publish(store, at);

@@ -278,6 +278,11 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     }
 
     @Override
+    public KeyLimitService keyLimits() {
+        return new KeyLimitService(tokens, level);
+    }
+
+    @Override
     public Outcome<Outcome.Unit> unlockPin(SlotId slot, Role role, RequestId by, long deadlineNanos) {
         return tokens.recover(slot, deadlineNanos, new TokenCommand.UnlockPin(role, by));
     }

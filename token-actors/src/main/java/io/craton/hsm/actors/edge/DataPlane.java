@@ -40,6 +40,7 @@ final class DataPlane {
     private final OperationMeter meter;
     private final KeyLoans loans;
     private final EncryptionBudget budget;
+    private final UsageBudget limits;
 
     DataPlane(
             SessionRegistry registry,
@@ -48,7 +49,8 @@ final class DataPlane {
             CryptoDispatcher dispatcher,
             OperationMeter meter,
             KeyLoans loans,
-            EncryptionBudget budget) {
+            EncryptionBudget budget,
+            UsageBudget limits) {
         this.registry = registry;
         this.access = access;
         this.crypto = crypto;
@@ -56,6 +58,7 @@ final class DataPlane {
         this.meter = meter;
         this.loans = loans;
         this.budget = budget;
+        this.limits = limits;
     }
 
     /**
@@ -68,6 +71,7 @@ final class DataPlane {
             Operation operation,
             OperationSpec use,
             Function<UsableKey, Outcome<T>> work) {
+        UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
         return metered(
                 operation,
                 use,
@@ -77,8 +81,7 @@ final class DataPlane {
                         operation,
                         use,
                         resolved -> key(resolved.object())
-                                .flatMap(key ->
-                                        dispatcher.onCallerThread(call, pace(operation, use), () -> work.apply(key)))));
+                                .flatMap(counted(call, charge, resolved.object(), pace(operation, use), work))));
     }
 
     /** The same for an operation that accepts a context-specific login, which is bound to the whole {@code input}. */
@@ -89,17 +92,25 @@ final class DataPlane {
             OperationSpec use,
             Input input,
             Function<UsableKey, Outcome<T>> work) {
-        Function<UsableKey, Outcome<T>> inPlace =
-                key -> dispatcher.onCallerThread(call, pace(operation, use), () -> work.apply(key));
+        UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
         return metered(
                 operation,
                 use,
                 () -> withGrant(call, session, operation, use, resolved -> {
                     EdgeObject object = resolved.object();
+                    Function<UsableKey, Outcome<T>> inPlace = counted(call, charge, object, pace(operation, use), work);
                     return object.needsPinPerUse()
                             ? loans.once(call, session, operation, use, object, input, inPlace)
                             : key(object).flatMap(inPlace);
                 }));
+    }
+
+    /** Counts the use against the key's limits when nothing else can refuse it, and then computes with a permit. */
+    private <T> Function<UsableKey, Outcome<T>> counted(
+            Call call, UsageBudget.Charge charge, EdgeObject object, Pace pace, Function<UsableKey, Outcome<T>> work) {
+        return key -> charge.pay(object) instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+                ? Outcome.refused(fault)
+                : dispatcher.onCallerThread(call, pace, () -> work.apply(key));
     }
 
     private Outcome<UsableKey> key(EdgeObject object) {
@@ -177,12 +188,13 @@ final class DataPlane {
                     .flatMap(parts -> session.begin(
                             number, new ActiveOperation(operation, use.mechanism(), Pace.QUICK, parts, List.of())));
         }
+        UsageBudget.Charge charge = limits.charge(call, session.handle().slot(), use.key(), operation);
         return withGrant(
                 call,
                 session.handle(),
                 operation,
                 use,
-                resolved -> begin(call, session.handle(), operation, use, resolved.object())
+                resolved -> begin(call, session.handle(), operation, use, resolved.object(), charge)
                         .flatMap(parts -> session.begin(
                                 number,
                                 new ActiveOperation(
@@ -194,12 +206,21 @@ final class DataPlane {
     }
 
     private Outcome<PartialOperation> begin(
-            Call call, SessionHandle session, Operation operation, OperationSpec use, EdgeObject object) {
+            Call call,
+            SessionHandle session,
+            Operation operation,
+            OperationSpec use,
+            EdgeObject object,
+            UsageBudget.Charge charge) {
         if (!use.mechanism().isMultiPart()) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }
-        Function<UsableKey, Outcome<PartialOperation>> begin = key -> dispatcher.onCallerThread(
-                call, Pace.QUICK, () -> crypto.begin(operation, use.mechanism(), use.parameters(), key));
+        Function<UsableKey, Outcome<PartialOperation>> begin = counted(
+                call,
+                charge,
+                object,
+                Pace.QUICK,
+                key -> crypto.begin(operation, use.mechanism(), use.parameters(), key));
         return object.needsPinPerUse()
                 ? loans.begin(call, session, operation, use, object, begin)
                 : key(object).flatMap(begin);

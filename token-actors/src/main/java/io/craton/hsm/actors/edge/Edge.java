@@ -44,6 +44,7 @@ public final class Edge implements AutoCloseable {
 
     private final Residencies residencies;
     private final LeaseKeeper leases;
+    private final UsageBudget limits;
     private final ReplicaObjects replica;
     private final Cancellable sweeper;
     private final SessionService sessions;
@@ -56,6 +57,7 @@ public final class Edge implements AutoCloseable {
     private Edge(
             Residencies residencies,
             LeaseKeeper leases,
+            UsageBudget limits,
             ReplicaObjects replica,
             Cancellable sweeper,
             SessionService sessions,
@@ -66,6 +68,7 @@ public final class Edge implements AutoCloseable {
             ResealingService sealing) {
         this.residencies = residencies;
         this.leases = leases;
+        this.limits = limits;
         this.replica = replica;
         this.sweeper = sweeper;
         this.sessions = sessions;
@@ -100,8 +103,9 @@ public final class Edge implements AutoCloseable {
                 client, tokens, kept, new ReceiptKeys(crypto, kept, level), consensus.self(), incarnation);
         SessionRegistry registry = new SessionRegistry(client, tokens, residencies);
         LeaseKeeper leases = new LeaseKeeper(client, residencies, tokens, consensus.self(), incarnation);
+        UsageBudget limits = new UsageBudget(client, incarnation, timer(system));
         ActorRef<EdgeMessage> actor =
-                system.spawn(ACTOR_NAME, EdgeActor.create(new EdgeWiring(consensus, registry, leases)));
+                system.spawn(ACTOR_NAME, EdgeActor.create(new EdgeWiring(consensus, registry, leases, limits)));
         residencies.hostOn(actor);
 
         SessionService sessions = new SessionService(
@@ -131,8 +135,8 @@ public final class Edge implements AutoCloseable {
                 consensus.self());
         OperationMeter meter = new OperationMeter();
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, transit);
-        DataPlane data =
-                new DataPlane(registry, access, crypto, dispatcher, meter, loans, new EncryptionBudget(client, level));
+        DataPlane data = new DataPlane(
+                registry, access, crypto, dispatcher, meter, loans, new EncryptionBudget(client, level), limits);
         ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept, level);
         ObjectFactory factory = new ObjectFactory(registry, sessions, access, crypto, dispatcher, placement);
         KeyTransport transport = new KeyTransport(access, data, factory, crypto, system::keyPolicy);
@@ -142,7 +146,7 @@ public final class Edge implements AutoCloseable {
                 registry,
                 sessions,
                 parking,
-                new ObjectService(registry, sessions, access, crypto),
+                new ObjectService(registry, sessions, access, crypto, limits),
                 new ObjectFinder(access.grants(), registry, sessions, replica, builtIn),
                 factory,
                 new KeyPairFactory(factory, access, crypto, dispatcher, placement),
@@ -158,6 +162,7 @@ public final class Edge implements AutoCloseable {
         return new Edge(
                 residencies,
                 leases,
+                limits,
                 replica,
                 sweeper,
                 sessions,
@@ -218,6 +223,7 @@ public final class Edge implements AutoCloseable {
         sweeper.cancel();
         replica.close();
         leases.close();
+        limits.close();
         keyUses.close();
     }
 

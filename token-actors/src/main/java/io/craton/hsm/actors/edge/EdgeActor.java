@@ -64,6 +64,7 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
         switch (message) {
             case EdgeMessage.Revoke it -> revoke(it);
             case EdgeMessage.Invalidate it -> invalidate(it);
+            case EdgeMessage.RecallUses it -> wiring.limits().recalled(it);
             case EdgeMessage.Evict it -> evict(it);
             case EdgeMessage.Host(EdgeSession session, boolean hasJournal) -> host(session, hasJournal);
             case EdgeMessage.Settled(SlotId slot, long stamp) -> {

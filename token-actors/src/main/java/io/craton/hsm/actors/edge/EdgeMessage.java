@@ -7,6 +7,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.UseBlock;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,6 +46,10 @@ public sealed interface EdgeMessage extends ClusterMessage {
      * corresponding {@link Revoke}, so that a node that confirms the revocation has already stopped them.
      */
     record Evict(SlotId slot, ApplicationId application, Optional<SessionHandle> session) implements EdgeMessage {}
+
+    /** A token's leader asks the node to give up a block of uses, because another node or a reader needs the count. */
+    record RecallUses(SlotId slot, ObjectHandle key, LimitedOperation operation, UseBlock block)
+            implements EdgeMessage {}
 
     /** Starts a session's actor on this node. Never sent to another node. */
     record Host(EdgeSession session, boolean hasJournal) implements EdgeMessage {}

@@ -9,6 +9,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
@@ -37,6 +38,7 @@ final class EdgeObject implements AutoCloseable {
     private final KeyValidity validity;
     private final List<ObjectHandle> originals;
     private final boolean isAlwaysActive;
+    private final KeyLimits limits;
     private @Nullable Outcome<UsableKey> loaded;
     private volatile @Nullable EncryptionAllowance allowance;
     private volatile @Nullable Octets fingerprint;
@@ -53,6 +55,7 @@ final class EdgeObject implements AutoCloseable {
         this.validity = KeyValidity.of(attributes);
         this.originals = KeyCopies.originals(attributes);
         this.isAlwaysActive = validity.equals(KeyValidity.UNRESTRICTED) && originals.isEmpty();
+        this.limits = KeyLimits.of(attributes);
     }
 
     Octets uid() {
@@ -85,6 +88,10 @@ final class EdgeObject implements AutoCloseable {
     /** Whether the object has no dates, no recorded state and no originals. */
     boolean isAlwaysActive() {
         return isAlwaysActive;
+    }
+
+    KeyLimits limits() {
+        return limits;
     }
 
     boolean isPrivate() {

@@ -12,6 +12,7 @@ import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.Secret;
@@ -79,6 +80,9 @@ final class ObjectPlacement {
             return Outcome.refused(Fault.DEVICE_ERROR);
         }
         boolean onToken = drafts.getFirst().isOnToken();
+        if (!onToken && drafts.stream().anyMatch(draft -> KeyLimits.areOn(draft.attributes()))) {
+            return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
+        }
         Sealer sealer = onToken ? transit : kept;
         List<NewObject> objects = drafts.stream()
                 .map(draft -> sealed(session.slot(), draft, sealer))

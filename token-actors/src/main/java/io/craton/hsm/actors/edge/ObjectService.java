@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.AttributeAnswer;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.token.TokenMessage;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -26,6 +27,7 @@ import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.crypto.CryptoModule;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,8 +49,15 @@ final class ObjectService {
     private final SessionService sessions;
     private final ObjectResolver access;
     private final CryptoModule crypto;
+    private final UsageBudget limits;
 
-    ObjectService(SessionRegistry registry, SessionService sessions, ObjectResolver access, CryptoModule crypto) {
+    ObjectService(
+            SessionRegistry registry,
+            SessionService sessions,
+            ObjectResolver access,
+            CryptoModule crypto,
+            UsageBudget limits) {
+        this.limits = limits;
         this.registry = registry;
         this.sessions = sessions;
         this.access = access;
@@ -66,7 +75,9 @@ final class ObjectService {
                 .flatMap(here -> access.open(call, here, handle)
                         .flatMap(resolved -> access.mayUse(call, here, handle, resolved.object())
                                 .flatMap(mayUse -> stateAnswer(call, session, resolved.object(), types)
-                                        .flatMap(state -> answers(resolved.object(), types, mayUse, state)))));
+                                        .flatMap(state -> counted(call, session, handle, resolved.object(), types)
+                                                .flatMap(shown ->
+                                                        answers(resolved.object(), shown, types, mayUse, state))))));
     }
 
     /** The value of CKA_VENDOR_KEY_STATE, if it is wanted. It depends on the time, so it is computed for each request. */
@@ -83,9 +94,23 @@ final class ObjectService {
                 : Outcome.done(new AttributeAnswer.Absent());
     }
 
+    /** The object's attributes, with its current counters if they are wanted. These are never cached. */
+    private Outcome<Attributes> counted(
+            Call call, SessionHandle session, ObjectHandle handle, EdgeObject object, List<AttributeType> types) {
+        if (object.limits().isEmpty() || !types.contains(AttributeType.VENDOR_USAGE_COUNTS)) {
+            return Outcome.done(object.attributes());
+        }
+        return limits.status(call, session.slot(), handle)
+                .map(status -> object.attributes().toBuilder()
+                        .put(
+                                AttributeType.VENDOR_USAGE_COUNTS,
+                                Octets.wrap(status.countsText().getBytes(StandardCharsets.US_ASCII)))
+                        .build());
+    }
+
     /** @param mayUse whether the grants allow reading key material and the value of a data object */
     private Outcome<List<AttributeAnswer>> answers(
-            EdgeObject object, List<AttributeType> types, boolean mayUse, AttributeAnswer state) {
+            EdgeObject object, Attributes shown, List<AttributeType> types, boolean mayUse, AttributeAnswer state) {
         List<AttributeAnswer> answers = new ArrayList<>(types.size());
         for (AttributeType type : types) {
             if (type == AttributeType.VENDOR_KEY_STATE) {
@@ -93,7 +118,7 @@ final class ObjectService {
                 continue;
             }
             Outcome<AttributeAnswer> next = mayUse || !isContent(object.attributes(), type)
-                    ? answer(object, type)
+                    ? answer(object, shown, type)
                     : Outcome.done(new AttributeAnswer.Sensitive());
             switch (next) {
                 case Outcome.Done<AttributeAnswer>(AttributeAnswer answer) -> answers.add(answer);
@@ -117,10 +142,10 @@ final class ObjectService {
         }
     }
 
-    private Outcome<AttributeAnswer> answer(EdgeObject object, AttributeType type) {
+    private Outcome<AttributeAnswer> answer(EdgeObject object, Attributes shown, AttributeType type) {
         return switch (ObjectRules.reading(object.attributes(), type)) {
             case VALUE ->
-                Outcome.done(ObjectRules.value(object.attributes(), type)
+                Outcome.done(ObjectRules.value(shown, type)
                         .<AttributeAnswer>map(AttributeAnswer.Value::new)
                         .orElseGet(AttributeAnswer.Absent::new));
             case MATERIAL ->
@@ -245,6 +270,9 @@ final class ObjectService {
      */
     private Outcome<Outcome.Unit> changeOnToken(
             Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
+        if (changes.has(AttributeType.VENDOR_USAGE_LIMITS) && !sessions.mayExist(changes)) {
+            return Outcome.refused(Fault.ATTRIBUTE_TYPE_INVALID);
+        }
         Outcome<Result> result = sessions.ask(
                 call,
                 session.slot(),

@@ -97,16 +97,20 @@ final class ReplicaObjects implements AutoCloseable {
                 EdgeObject object = new EdgeObject(
                         slot,
                         stored.uid(),
-                        state
-                                .lifecycles()
-                                .states()
-                                .overlayWithOriginals(
+                        state.lifecycles()
+                                .limits()
+                                .shown(
                                         stored.handle(),
-                                        AttributesCodec.decode(
-                                                stored.attributes().toByteArray()))
-                                .toBuilder()
-                                .remove(AttributeType.VENDOR_COPY_OF)
-                                .build(),
+                                        state
+                                                .lifecycles()
+                                                .states()
+                                                .overlayWithOriginals(
+                                                        stored.handle(),
+                                                        AttributesCodec.decode(stored.attributes()
+                                                                .toByteArray()))
+                                                .toBuilder()
+                                                .remove(AttributeType.VENDOR_COPY_OF)
+                                                .build()),
                         stored.material(),
                         sealer);
                 if (!object.needsMajority()) {

@@ -100,6 +100,7 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.ObjectDestroyed _,
                     TokenEvent.EncryptionsReserved _,
                     TokenEvent.KeyStatesChanged _,
+                    TokenEvent.LimitsChanged _,
                     TokenEvent.ObjectsAttributed _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> List.of();

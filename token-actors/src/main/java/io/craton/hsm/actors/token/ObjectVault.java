@@ -182,6 +182,7 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.SessionEvicted _,
                         TokenEvent.EncryptionsReserved _,
                         TokenEvent.KeyStatesChanged _,
+                        TokenEvent.LimitsChanged _,
                         TokenEvent.ObjectsAttributed _,
                         TokenEvent.UsesReported _,
                         TokenEvent.SealedAgain _ -> {

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lease.Revocation;
+import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
@@ -65,6 +66,11 @@ final class RevokedAccess {
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());
             case TokenEvent.KeyStatesChanged it -> objects.addAll(it.keys());
+            case TokenEvent.LimitsChanged it -> {
+                if (it.change() instanceof LimitEvent.KeyUpdated updated) {
+                    objects.add(updated.handle());
+                }
+            }
             case TokenEvent.LoggedIn it -> applications.add(it.cause().request().application());
             case TokenEvent.LockedOut it -> out(it.cause().request().application());
             case TokenEvent.LoggedOut it -> out(it.cause().request().application());

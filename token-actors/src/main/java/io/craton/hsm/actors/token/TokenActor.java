@@ -76,6 +76,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final PinService pins;
     private final TokenReader reader;
     private final ReadHandler reads;
+    private final LimitHandler limits;
     private final Orphans orphans;
     private final Resealer resealer;
     private final SnapshotPace snapshots = new SnapshotPace();
@@ -129,6 +130,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 new TokenAdministration(vault, reader, pins.backOff()),
                 revocations,
                 searches);
+        this.limits = new LimitHandler(environment, slot, group, context, vault, reads, revocations, this::enqueue);
         this.orphans = new Orphans(sinceNanos);
         this.resealer = new Resealer(environment.clusterKey());
         timers.startTimerWithFixedDelay(TokenMessage.Internal.FindOrphans.FIND_ORPHANS, ORPHAN_INTERVAL);
@@ -188,6 +190,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private void recovered(TokenState state) {
         forgetEnded();
         revocations.begin(state.stamp());
+        limits.begin(state);
         context.getLog()
                 .info(
                         "leading slot {} in term {}: {} objects, {} applications, recovered in {} ms, {} ms after the election",
@@ -224,6 +227,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 enqueue(
                         new TokenCommand.ReserveEncryptions(it.key(), TokenLimits.MAX_ENCRYPTIONS),
                         (now, decided) -> it.replyTo().tell(reader.reserved(now, decided.decision())));
+            case TokenMessage.AboutLimits it -> limits.handle(state, it);
             case TokenMessage.AttachSession it -> attach(it);
             case TokenMessage.AttachApplication it -> reads.whileLeading(now -> attach(now, it));
             case TokenMessage.Question it -> {
@@ -313,7 +317,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         RevokedAccess revokedAccess = new RevokedAccess();
         TokenState folded = state;
         for (Pending next : taken) {
-            Decision<TokenEvent> decision = next.decide().apply(folded);
+            Decision<TokenEvent> decision =
+                    limits.withLimitsMoved(folded, next.decide().apply(folded));
             boolean revoked = false;
             if (decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> happened, Result _)) {
                 if (!searches.admits(folded, happened, () -> enqueue(next.decide(), next.next()))) {

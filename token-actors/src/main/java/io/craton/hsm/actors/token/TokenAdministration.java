@@ -75,6 +75,7 @@ final class TokenAdministration {
             AttributeType.END_DATE,
             AttributeType.VENDOR_KEY_STATE,
             AttributeType.VENDOR_DEACTIVATION_TIME,
+            AttributeType.VENDOR_USAGE_LIMITS,
             AttributeType.VENDOR_FIPS_APPROVED,
             AttributeType.DESTROYABLE);
 
@@ -197,9 +198,19 @@ final class TokenAdministration {
                     .filter(attributes -> attributes.matches(it.wanted()) && hasLabel(attributes, part));
             if (seen.isPresent()) {
                 found.add(new ObjectSummary(
-                        reached, shown(state.lifecycles().states().overlayWithOriginals(reached, seen.get()))));
+                        reached,
+                        shown(state.lifecycles()
+                                .states()
+                                .overlayWithOriginals(
+                                        reached, state.lifecycles().limits().shown(reached, seen.get())))));
                 text += length(seen.get(), AttributeType.LABEL)
                         + length(seen.get(), AttributeType.ID)
+                        + state.lifecycles()
+                                .limits()
+                                .key(reached)
+                                .limits()
+                                .text()
+                                .length()
                         + length(seen.get(), AttributeType.PUBLIC_KEY_INFO);
             }
         }

@@ -8,6 +8,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -181,6 +183,20 @@ public sealed interface TokenMessage extends ClusterMessage {
     /** Requests a lease and the recorded state of a key, which need not exist any more. Requires level 5. */
     record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
             implements Question {}
+    /** A request about the usage limits of a key, which requires level 5. */
+    sealed interface AboutLimits extends Asked {}
+
+    /** Answered with {@link TokenReply.UsesReserved}. After any other reply, the request must be repeated. */
+    record ReserveUses(BlockRequest request, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** Requests the index of an unused one-time key of a stateful key. */
+    record TakeIndex(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** Requests the counters, including all uses that reachable nodes have completed before. */
+    record ReadLimits(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** An operator changes limits. Answered when no node can use the former limits. */
+    record ChangeLimits(ObjectHandle key, LimitChange change, ActorRef<TokenReply> replyTo) implements AboutLimits {}
 
     /** A read-only request from an operator. */
     sealed interface Administrative extends Question {}

@@ -287,7 +287,7 @@ final class TokenReader {
         if (object.isEmpty()) {
             return new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID);
         }
-        Attributes attributes = vault.attributes(object.get(), state).orElseThrow();
+        Attributes attributes = withLimits(object.get(), state);
         return new TokenReply.LeasedObject(
                 handle,
                 granted,
@@ -313,7 +313,7 @@ final class TokenReader {
         if (object.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
-        Attributes current = vault.attributes(object.get(), state).orElseThrow();
+        Attributes current = withLimits(object.get(), state);
         Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
                 .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
                         .or(() -> keyPolicy.get().checkChange(current, next))
@@ -328,6 +328,12 @@ final class TokenReader {
                         new TokenCommand.ChangeObject(
                                 it.cause(), it.session(), vault.withAttributes(object.get(), next, state)));
         };
+    }
+
+    private Attributes withLimits(StoredObject object, TokenState state) {
+        return state.lifecycles()
+                .limits()
+                .shown(object.handle(), vault.attributes(object, state).orElseThrow());
     }
 
     private static boolean visible(StoredObject object, boolean asUser) {

@@ -16,6 +16,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.usage.KeyStatistics;
@@ -102,6 +103,18 @@ public sealed interface TokenReply extends ClusterMessage {
      * @param exhausted the fingerprints of the keys that are excluded
      */
     record ReservedForAnyKey(long count, List<Octets> exhausted) implements TokenReply {}
+
+    /**
+     * The token has counted the node's former block.
+     *
+     * @param size of the new block; if it is 0 and there is no refusal, the node may ask again
+     * @param validMillis the time until the block's day ends
+     */
+    record UsesReserved(long size, long validMillis, Optional<Fault> refusal) implements TokenReply {}
+
+    record IndexTaken(long index) implements TokenReply {}
+
+    record Limits(LimitStatus status) implements TokenReply {}
 
     /** @param grant identifies the grant when the lease is released */
     record Renewed(long term, long stamp, long grant) implements TokenReply {}

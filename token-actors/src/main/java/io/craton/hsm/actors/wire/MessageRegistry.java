@@ -43,6 +43,13 @@ import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.Limit;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.UseBlock;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -279,8 +286,27 @@ public final class MessageRegistry {
             new Entry(514, AgreedReply.Unchanged.class),
             new Entry(515, RevisionActor.Reached.class));
 
+    private static final List<Entry> LIMITS = List.of(
+            new Entry(620, LimitedOperation.class),
+            new Entry(621, Limit.class),
+            new Entry(622, KeyLimits.class),
+            new Entry(623, UseBlock.class),
+            new Entry(624, BlockRequest.class),
+            new Entry(625, LimitStatus.class),
+            new Entry(626, LimitStatus.Count.class),
+            new Entry(627, LimitChange.SetLimits.class),
+            new Entry(628, LimitChange.RemoveLimits.class),
+            new Entry(629, TokenMessage.ReserveUses.class),
+            new Entry(630, TokenMessage.TakeIndex.class),
+            new Entry(631, TokenMessage.ReadLimits.class),
+            new Entry(632, TokenMessage.ChangeLimits.class),
+            new Entry(633, TokenReply.UsesReserved.class),
+            new Entry(634, TokenReply.IndexTaken.class),
+            new Entry(635, TokenReply.Limits.class),
+            new Entry(636, EdgeMessage.RecallUses.class));
+
     private static final MessageRegistry STANDARD =
-            new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES)
+            new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES, LIMITS)
                     .flatMap(List::stream)
                     .toList());
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.serialization.Serialization;
@@ -22,6 +23,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 public final class FakeConsensus {
     private static final List<Integer> GROUPS = List.of(0, 1);
 
+    private final AtomicLong epoch = new AtomicLong();
     private final List<String> nodes;
     private final Map<String, View> views = new HashMap<>();
     private final MemoryLog log = new MemoryLog(this::leads);
@@ -150,6 +152,11 @@ public final class FakeConsensus {
         return vainForgets.computeIfPresent(id, (_, times) -> times + 1) != null;
     }
 
+    /** As after a restore. Token actors notice it when they start. */
+    void beginEpoch() {
+        epoch.incrementAndGet();
+    }
+
     private final class View implements Consensus {
         private final String node;
         private final List<Listener> listeners = new ArrayList<>();
@@ -206,6 +213,11 @@ public final class FakeConsensus {
         @Override
         public boolean coversEarlierHolders(int group, Set<String> nodes) {
             return nodes.containsAll(FakeConsensus.this.nodes);
+        }
+
+        @Override
+        public long epoch(int group) {
+            return epoch.get();
         }
 
         @Override

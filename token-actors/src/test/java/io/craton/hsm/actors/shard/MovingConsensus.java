@@ -106,6 +106,11 @@ final class MovingConsensus {
         }
 
         @Override
+        public long epoch(int group) {
+            return 0;
+        }
+
+        @Override
         public long lastChange(int group) {
             return 0;
         }

@@ -198,6 +198,11 @@ class EndedSessionsTest {
         }
 
         @Override
+        public long epoch(int group) {
+            return 0;
+        }
+
+        @Override
         public long lastChange(int group) {
             return 0;
         }

@@ -24,6 +24,12 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.UseBlock;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
@@ -130,6 +136,8 @@ class TravellingMessagesTest {
         assertTravels(new EdgeMessage.Revoke(
                 SLOT, 4, 17, 19, List.of(OBJECT), List.of(APPLICATION), List.of(APPLICATION), token));
         assertTravels(new EdgeMessage.Settled(SLOT, 19));
+        assertTravels(
+                new EdgeMessage.RecallUses(SLOT, OBJECT, LimitedOperation.SIGN, new UseBlock("n2/0011", 1, 2, 3)));
         assertTravels(new EdgeMessage.Invalidate(SLOT, new Invalidation(4, 7, 9, List.of(0L, 1L << 40)), token));
         assertTravels(new EdgeMessage.Evict(SLOT, APPLICATION, Optional.of(SESSION)));
         assertTravels(new EdgeMessage.Revoke(SLOT, 4, 0, 1, List.of(), List.of(), List.of(), token));
@@ -193,6 +201,21 @@ class TravellingMessagesTest {
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", replyTo),
                 new TokenMessage.LeaseObject(APPLICATION, SESSION, OBJECT, "n2", true, 9, replyTo),
                 new TokenMessage.ReserveEncryptions(BLOB, replyTo),
+                new TokenMessage.ReserveUses(
+                        new BlockRequest(OBJECT, LimitedOperation.SIGN, "n2/0011", 3, 4, 5), replyTo),
+                new TokenMessage.TakeIndex(OBJECT, replyTo),
+                new TokenMessage.ReadLimits(OBJECT, replyTo),
+                new TokenMessage.ChangeLimits(
+                        OBJECT, new LimitChange.RemoveLimits(LimitedOperation.WRAP, true, false), replyTo),
+                new TokenMessage.ChangeLimits(
+                        OBJECT,
+                        new LimitChange.SetLimits(
+                                LimitedOperation.SIGN,
+                                Optional.of(9L),
+                                Optional.empty(),
+                                Optional.of(1L),
+                                Optional.empty()),
+                        replyTo),
                 new TokenMessage.RenewLease("n2", "n2/0011", 9, replyTo),
                 new TokenMessage.DescribeToken(replyTo),
                 new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
@@ -232,6 +255,11 @@ class TravellingMessagesTest {
                         List.of(new TokenUsage.Key(OBJECT, Optional.of("key"), 3, BY)),
                         List.of(new TokenUsage.User(BY.user(), 3)))),
                 new TokenReply.Reserved(1 << 20),
+                new TokenReply.UsesReserved(0, 7, Optional.of(Fault.KEY_EXHAUSTED)),
+                new TokenReply.IndexTaken(3),
+                new TokenReply.Limits(LimitedKey.UNLIMITED
+                        .with(KeyLimits.parse("sign=5/day,one-time-keys=32").orElseThrow())
+                        .status(9)),
                 new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
                 new TokenReply.Renewed(4, 21, -7),
                 new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0)),

@@ -35,6 +35,8 @@ record AttributeRule(
         TO_FALSE,
         /** As {@link #FREE}, to an empty value only (section 4.11, for CKA_CHECK_VALUE). */
         TO_NOTHING,
+        /** As {@link #FREE}, to usage limits that allow no more than before. */
+        TIGHTER,
         /** Only by C_CopyObject (section 4.1.3). */
         IN_COPY,
         /** Only by C_CopyObject, from false to true, so that a copy never makes a private object public. */

@@ -2,6 +2,7 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -29,6 +30,9 @@ final class DerivedObjects {
         if (!mechanism.inheritsSensitivity()) {
             return Optional.empty();
         }
+        if (sources.stream().anyMatch(KeyLimits::areOn)) {
+            return Optional.of(KeyRule.LIMITED_KEY_AS_INPUT);
+        }
         boolean sensitive = sources.stream().anyMatch(has(AttributeType.SENSITIVE));
         boolean extractable = sources.stream().allMatch(has(AttributeType.EXTRACTABLE));
         if (mechanism.algorithm() == Algorithm.EXTRACTED_KEY && (sensitive || !extractable)) {
@@ -43,6 +47,10 @@ final class DerivedObjects {
 
     /** CMAC is not one-way: with its key, which may be the attacker's own, the output reveals a block of the input. */
     static Optional<KeyRule> checkInput(MechanismParameters parameters, Attributes key) {
+        // Only the base key of a derivation is counted.
+        if (KeyLimits.areOn(key)) {
+            return Optional.of(KeyRule.LIMITED_KEY_AS_INPUT);
+        }
         boolean isCmac = parameters instanceof MechanismParameters.CounterKdf kdf && kdf.hash() == null;
         return isCmac && !KeyUse.isReadable(key) ? Optional.of(KeyRule.SECRET_KEY_AS_CMAC_INPUT) : Optional.empty();
     }

@@ -3,6 +3,7 @@ package io.craton.hsm.core.object.rules;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -75,6 +76,10 @@ final class KeyUse {
         if (!key.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY))) {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
+        // HMAC replaces a long key by its digest, so the digest can be as good as the key.
+        if (KeyLimits.areOn(key)) {
+            return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+        }
         long bytes = key.number(AttributeType.VALUE_LEN).orElse(0L);
         return isReadable(key) || bytes >= MIN_DIGESTED_BYTES ? Outcome.OK : Outcome.refused(Fault.KEY_SIZE_RANGE);
     }
@@ -89,6 +94,9 @@ final class KeyUse {
         // The key could be unwrapped without this flag.
         if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
             return Optional.of(KeyRule.KEY_ALWAYS_AUTHENTICATES);
+        }
+        if (KeyLimits.areOn(key)) {
+            return Optional.of(KeyRule.KEY_HAS_USAGE_LIMITS);
         }
         if (key.flag(AttributeType.WRAP_WITH_TRUSTED) && !wrappingKey.flag(AttributeType.TRUSTED)) {
             return Optional.of(KeyRule.KEY_NEEDS_TRUSTED_WRAPPING_KEY);

@@ -1,5 +1,7 @@
 package io.craton.hsm.core.object.rules;
 
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -33,15 +35,17 @@ final class ObjectAccess {
             // libp11 reads it from private keys. If that fails, it uses the first public key with the same CKA_ID,
             // which may belong to another pair.
             case EC_POINT -> PublicPoint.of(object).map(AttributeValue::of);
+            case VENDOR_USAGE_LIMITS, VENDOR_USAGE_COUNTS -> own.or(() -> Optional.of(AttributeValue.of(Octets.EMPTY)));
             default -> own;
         };
     }
 
-    /** A key that requires the PIN for each use is never readable, because reading it would bypass the PIN. */
+    /** A key that requires the PIN for each use or has usage limits is never readable, because that would bypass them. */
     private static boolean isReadable(Attributes key) {
         return key.flag(AttributeType.EXTRACTABLE)
                 && !key.flag(AttributeType.SENSITIVE)
-                && !key.flag(AttributeType.ALWAYS_AUTHENTICATE);
+                && !key.flag(AttributeType.ALWAYS_AUTHENTICATE)
+                && !KeyLimits.areOn(key);
     }
 
     static boolean visible(Attributes object, boolean userLoggedIn) {

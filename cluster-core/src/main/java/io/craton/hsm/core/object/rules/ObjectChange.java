@@ -3,6 +3,7 @@ package io.craton.hsm.core.object.rules;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -24,7 +25,10 @@ final class ObjectChange {
 
     static Outcome<Attributes> copied(Attributes source, Attributes changes) {
         // Copying needs the key's value, which is not available without the PIN either.
-        if (!source.flag(AttributeType.COPYABLE) || source.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
+        // A copy of a key with usage limits would have counters of its own.
+        if (!source.flag(AttributeType.COPYABLE)
+                || source.flag(AttributeType.ALWAYS_AUTHENTICATE)
+                || KeyLimits.areOn(source)) {
             return Outcome.refused(Fault.ACTION_PROHIBITED);
         }
         // The copy is a new object and gets its own unique id.
@@ -48,7 +52,12 @@ final class ObjectChange {
             }
         }
         Attributes result = current.toBuilder().putAll(changes).build();
-        return ValueRules.fitsOneObject(result) && CertificateTrust.namesItsCertificate(result)
+        if (LimitRules.gainsUse(current, result)) {
+            return Outcome.refused(Fault.ATTRIBUTE_READ_ONLY);
+        }
+        return ValueRules.fitsOneObject(result)
+                        && LimitRules.canBeCounted(result)
+                        && CertificateTrust.namesItsCertificate(result)
                 ? Outcome.done(result)
                 : Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
     }
@@ -68,6 +77,7 @@ final class ObjectChange {
             case TO_TRUE -> readOnlyUnless(same || on);
             case TO_FALSE -> readOnlyUnless(same || !on);
             case TO_NOTHING -> readOnlyUnless(same || value.equals(NOTHING));
+            case TIGHTER -> readOnlyUnless(LimitRules.tightens(current, value));
             case IN_COPY -> readOnlyUnless(inCopy);
             case IN_COPY_TO_TRUE -> inCopy ? downgradeRefusal(same || on) : readOnlyUnless(false);
         };

@@ -290,6 +290,8 @@ final class ObjectSchema {
                         AttributeType.VENDOR_DEACTIVATION_TIME)
                 .with(AttributeType.DERIVE, optional(FREE, NO))
                 .with(AttributeType.ALLOWED_MECHANISMS, optional(NEVER))
+                .with(AttributeType.VENDOR_USAGE_LIMITS, optional(AttributeRule.Change.TIGHTER))
+                .with(AttributeType.VENDOR_USAGE_COUNTS, byToken())
                 .with(
                         byToken(),
                         AttributeType.LOCAL,

@@ -2,6 +2,7 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -54,6 +55,9 @@ final class TemplateRules {
             return Outcome.refused(refusal.get());
         }
         Attributes complete = withInitialValues(schema, template.attributes());
+        if (!LimitRules.canBeCounted(complete) || KeyLimits.of(complete).oneTimeKeys() > 0) {
+            return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
+        }
         return complete.flag(AttributeType.ALWAYS_AUTHENTICATE) && !complete.flag(AttributeType.PRIVATE)
                 ? Outcome.refused(Fault.TEMPLATE_INCONSISTENT)
                 : Outcome.done(complete);

@@ -2,6 +2,7 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeType.Kind;
@@ -118,6 +119,9 @@ final class ValueRules {
     private static boolean isString(AttributeType type, Octets value) {
         if (type == AttributeType.START_DATE || type == AttributeType.END_DATE) {
             return isDate(value);
+        }
+        if (type == AttributeType.VENDOR_USAGE_LIMITS) {
+            return KeyLimits.parse(value).isPresent();
         }
         return value.length() <= ObjectLimits.MAX_VALUE_BYTES;
     }

@@ -97,6 +97,7 @@ public final class AttributeTables {
             case TO_TRUE -> "to true";
             case TO_FALSE -> "to false";
             case TO_NOTHING -> "to empty";
+            case TIGHTER -> "to tighter limits";
             case IN_COPY -> "in a copy";
             case IN_COPY_TO_TRUE -> "in a copy, to true";
         };

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.DrainAnswer;
+import io.craton.hsm.actors.admin.KeyLimitService;
 import io.craton.hsm.actors.admin.KeyStateService;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.admin.MembersAnswer;
@@ -47,6 +48,11 @@ final class FakeAdmin implements AdminService {
 
     FakeAdmin(InMemoryNode node) {
         this.real = node.admin();
+    }
+
+    @Override
+    public KeyLimitService keyLimits() {
+        return real.keyLimits();
     }
 
     @Override

@@ -76,6 +76,11 @@ final class RaftConsensus implements Consensus {
     }
 
     @Override
+    public long epoch(int group) {
+        return raft.epoch(new GroupId(group));
+    }
+
+    @Override
     public void addListener(Listener listener) {
         raft.addListener(new Numbered(listener));
     }

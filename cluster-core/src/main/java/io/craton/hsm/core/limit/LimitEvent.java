@@ -1,0 +1,12 @@
+package io.craton.hsm.core.limit;
+
+import io.craton.hsm.core.id.ObjectHandle;
+
+/** A change of a {@link LimitLedger}. */
+public sealed interface LimitEvent {
+    /** @param revokes whether nodes must drop the key, and the blocks that they hold for it */
+    record KeyUpdated(ObjectHandle handle, LimitedKey key, boolean revokes) implements LimitEvent {}
+
+    /** The token's group was restored or recovered; see {@link LimitLedger#inEpoch}. */
+    record EpochBegan(long epoch) implements LimitEvent {}
+}

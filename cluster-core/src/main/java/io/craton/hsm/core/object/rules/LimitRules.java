@@ -1,0 +1,43 @@
+package io.craton.hsm.core.object.rules;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import java.util.List;
+
+/** What applications may do with the usage limits of a key. */
+final class LimitRules {
+    private static final List<AttributeType> USES = List.of(
+            AttributeType.SIGN,
+            AttributeType.SIGN_RECOVER,
+            AttributeType.VERIFY,
+            AttributeType.VERIFY_RECOVER,
+            AttributeType.ENCRYPT,
+            AttributeType.DECRYPT,
+            AttributeType.WRAP,
+            AttributeType.UNWRAP,
+            AttributeType.DERIVE,
+            AttributeType.ENCAPSULATE,
+            AttributeType.DECAPSULATE);
+
+    private LimitRules() {}
+
+    /** Only tokens count uses, so a session key cannot have limits. */
+    static boolean canBeCounted(Attributes key) {
+        return !KeyLimits.areOn(key) || key.flag(AttributeType.TOKEN);
+    }
+
+    static boolean tightens(Attributes key, AttributeValue limits) {
+        return limits instanceof AttributeValue.Bytes(Octets text)
+                && KeyLimits.parse(text)
+                        .filter(next -> next.tighten(KeyLimits.of(key)))
+                        .isPresent();
+    }
+
+    /** Another use could do the work of the limited one: raw RSA decryption makes signatures, for example. */
+    static boolean gainsUse(Attributes before, Attributes after) {
+        return KeyLimits.areOn(before) && USES.stream().anyMatch(use -> after.flag(use) && !before.flag(use));
+    }
+}

@@ -1,0 +1,128 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.limit.LimitedKey;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * The decisions that change the usage limits and counters of a token. If the token's group was restored since the last
+ * of them, each first blocks the keys. Pure.
+ *
+ * @param epoch the number of restores and recoveries of the token's Raft group
+ */
+public record LimitDecisions(long epoch) {
+    /** The limits and counters that apply now. */
+    public LimitLedger ledger(TokenState state) {
+        return state.lifecycles().limits().inEpoch(epoch);
+    }
+
+    /** Records that the keys are blocked, if the group was restored. A token without limits writes nothing. */
+    public Decision<TokenEvent> fence(TokenState state) {
+        return state.lifecycles().limits().keys().isEmpty() ? Decision.unchanged() : accepted(state, List.of());
+    }
+
+    /** Accepted even if nothing is left; the resulting state shows what was reserved. */
+    public Decision<TokenEvent> reserve(TokenState state, BlockRequest request, int day) {
+        return ledger(state).keys().containsKey(request.key())
+                ? updated(
+                        state,
+                        request.key(),
+                        Outcome.done(ledger(state).key(request.key()).after(request, day)),
+                        false)
+                : Decision.refused(Fault.KEY_HANDLE_INVALID);
+    }
+
+    /** Hands out the next one-time key of a stateful key. A repeated request gets another one. */
+    public Decision<TokenEvent> takeIndex(TokenState state, ObjectHandle key) {
+        return updated(state, key, ledger(state).key(key).afterIndex(), false);
+    }
+
+    /** The index that {@link #takeIndex} has handed out. */
+    public static long indexOf(Decision.Accepted<TokenEvent> taken) {
+        if (taken.events().getLast() instanceof TokenEvent.LimitsChanged(LimitEvent.KeyUpdated it)) {
+            return it.key().nextIndex() - 1;
+        }
+        throw new IllegalArgumentException("no index was taken");
+    }
+
+    public Decision<TokenEvent> change(TokenState state, ObjectHandle key, LimitChange change, int day) {
+        return updated(state, key, ledger(state).key(key).after(change, day), true);
+    }
+
+    /**
+     * Adds to a decision the limits of the objects that it creates or changes. Nodes drop a changed object anyway.
+     *
+     * @param limits by object, as the object rules have accepted them
+     */
+    public Decision<TokenEvent> withLimits(
+            TokenState state, Decision.Accepted<TokenEvent> decision, SortedMap<ObjectHandle, KeyLimits> limits) {
+        LimitLedger ledger = ledger(state);
+        List<LimitEvent.KeyUpdated> updates = limits.entrySet().stream()
+                .filter(key -> !ledger.key(key.getKey()).limits().equals(key.getValue()))
+                .map(key -> new LimitEvent.KeyUpdated(
+                        key.getKey(), ledger.key(key.getKey()).with(key.getValue()), false))
+                .toList();
+        if (updates.isEmpty()) {
+            return decision;
+        }
+        Decision<TokenEvent> added = accepted(state, updates);
+        return added instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)
+                ? new Decision.Accepted<>(
+                        Stream.concat(decision.events().stream(), events.stream())
+                                .toList(),
+                        decision.result())
+                : added;
+    }
+
+    private Decision<TokenEvent> updated(
+            TokenState state, ObjectHandle handle, Outcome<LimitedKey> next, boolean revokes) {
+        if (state.object(handle).isEmpty()) {
+            return Decision.refused(Fault.KEY_HANDLE_INVALID);
+        }
+        return switch (next) {
+            case Outcome.Refused<LimitedKey>(Fault fault) -> Decision.refused(fault);
+            case Outcome.Done<LimitedKey>(LimitedKey key) ->
+                key.equals(ledger(state).key(handle))
+                        ? fence(state)
+                        : accepted(state, List.of(new LimitEvent.KeyUpdated(handle, key, revokes)));
+        };
+    }
+
+    private Decision<TokenEvent> accepted(TokenState state, List<LimitEvent.KeyUpdated> updates) {
+        LimitLedger stored = state.lifecycles().limits();
+        long added = updates.stream()
+                .filter(it -> !stored.keys().containsKey(it.handle()))
+                .count();
+        if (added > 0 && stored.keys().size() + added > LimitLedger.MAX_KEYS) {
+            return Decision.refused(Fault.DEVICE_MEMORY);
+        }
+        Stream<LimitEvent> fence =
+                stored.epoch() == epoch ? Stream.empty() : Stream.of(new LimitEvent.EpochBegan(epoch));
+        return new Decision.Accepted<>(
+                Stream.concat(fence, updates.stream())
+                        .<TokenEvent>map(TokenEvent.LimitsChanged::new)
+                        .toList(),
+                Result.NOTHING);
+    }
+
+    static TokenState evolve(TokenState state, LimitEvent event) {
+        TokenState next = state.withLifecycles(
+                state.lifecycles().with(state.lifecycles().limits().after(event)));
+        if (!(event instanceof LimitEvent.KeyUpdated it)) {
+            return next;
+        }
+        if (state.object(it.handle()).isEmpty()) {
+            return state;
+        }
+        return it.revokes() ? next.restamped() : next;
+    }
+}
