@@ -71,11 +71,15 @@ void ch_put_one_shot(struct ch_call *call, const struct ch_session *session, con
     }
 }
 
+bool ch_is_slow(const struct ch_operation *operation) {
+    CK_KEY_TYPE key = operation->rule->key;
+    return key == CKK_SLH_DSA || key == CKK_HSS || key == CKK_XMSS || key == CKK_XMSSMT;
+}
+
 CK_RV ch_run_one_shot(struct ch_session *session, struct ch_operation *operation, struct ch_bytes data, CK_BYTE *out, CK_ULONG *out_size) {
     struct ch_call call;
     ch_put_one_shot(&call, session, operation, data);
-    /* The small signatures of SLH-DSA take seconds. */
-    enum ch_effort effort = operation->rule->key == CKK_SLH_DSA ? CH_SLOW : CH_ORDINARY;
+    enum ch_effort effort = ch_is_slow(operation) ? CH_SLOW : CH_ORDINARY;
     CK_RV rv = ch_call_send(&call, effort, session->slot);
     if (rv == CKR_OK) {
         struct ch_bytes output = output_of(&call);

@@ -120,6 +120,9 @@ CK_RV ch_operation_verify_final(struct ch_session *session, struct ch_operation 
 CK_RV ch_check_input(const struct ch_operation *operation, const CK_BYTE *data, CK_ULONG size);
 /* Whether all input so far is buffered locally and can be sent in one request. */
 bool ch_is_buffered(const struct ch_operation *operation);
+
+/* The small signatures of SLH-DSA take seconds, and so may the first signature of a stateful key on a node. */
+bool ch_is_slow(const struct ch_operation *operation);
 /* Whether this much input fits in one request. */
 bool ch_fits_one_shot(const struct ch_operation *operation, uint64_t size);
 /* Begins a call with the whole operation. */

@@ -159,7 +159,7 @@ static CK_RV end(struct step *step, struct ch_bytes signature) {
     struct ch_operation_finish_reply reply;
     ch_call_begin(&call, step->session->library, CH_TYPE_OPERATION_FINISH);
     ch_put_operation_finish_request(&call.out, &request);
-    CK_RV rv = ch_call_send(&call, CH_ONCE, step->session->slot);
+    CK_RV rv = ch_call_send(&call, ch_is_slow(step->operation) ? CH_ONCE_SLOW : CH_ONCE, step->session->slot);
     if (rv == CKR_OK) {
         ch_get_operation_finish_reply(&call.body, &reply);
         rv = ch_call_read(&call);

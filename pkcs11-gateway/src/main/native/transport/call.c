@@ -133,7 +133,7 @@ static bool should_reconnect(struct ch_attempt *attempt) {
 static enum ch_transfer wait_for_reply(struct ch_attempt *attempt) {
     struct ch_call *call = attempt->call;
     struct ch_library *library = call->library;
-    unsigned rounds = attempt->effort == CH_SLOW ? SLOW_FACTOR : 1;
+    unsigned rounds = attempt->effort == CH_SLOW || attempt->effort == CH_ONCE_SLOW ? SLOW_FACTOR : 1;
     for (;;) {
         uint64_t now = ch_now();
         uint64_t left = attempt->deadline > now ? attempt->deadline - now : 1;
@@ -322,7 +322,7 @@ static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) 
         ch_gateway_failed(library, node, "closed the connection");
     }
     /* An idle connection may predate a restart of the gateway, so the same node is tried once more. */
-    return attempt->effort == CH_ONCE ? LOST : AGAIN;
+    return attempt->effort == CH_ONCE || attempt->effort == CH_ONCE_SLOW ? LOST : AGAIN;
 }
 
 _Static_assert(CH_MAX_KNOWN <= 64, "each gateway has one bit");
@@ -404,7 +404,7 @@ static CK_RV prepare(struct ch_attempt *attempt, struct ch_call *call, enum ch_e
         return CKR_ARGUMENTS_BAD; /* more than a frame can hold */
     }
     attempt->latest = ch_now() + budget * LONG_FACTOR;
-    budget = effort == CH_SLOW || effort == CH_LONG ? budget * SLOW_FACTOR : budget;
+    budget = effort == CH_SLOW || effort == CH_ONCE_SLOW || effort == CH_LONG ? budget * SLOW_FACTOR : budget;
     if (effort == CH_BRIEF) {
         attempt->cutoff = budget;
     } else if (atomic_load_explicit(&library->outage, memory_order_relaxed) && budget > OUTAGE_MS) {

@@ -13,6 +13,7 @@ enum ch_effort {
     CH_LONG,   /* key creation, which may take minutes: waits, up to a limit, while the node answers probes */
     CH_BRIEF,  /* tries each node once */
     CH_ONCE,   /* must not be sent twice: a broken connection gives CH_LOST */
+    CH_ONCE_SLOW, /* like CH_ONCE, with the timeouts of CH_SLOW */
     CH_OPTIONAL, /* one attempt at one node: anything but its answer gives CH_LOST */
 };
 

@@ -100,7 +100,7 @@ public final class CryptoModule implements AutoCloseable {
         Operations checking = new Operations(backends, MechanismPolicy.STANDARD, limit, maxBufferedBytes);
         PairwiseCheck pairCheck = new PairwiseCheck(keys, checking, gate::fail);
         OctetKeyImport octetKeys = new OctetKeyImport(backends, secrets, pairCheck);
-        this.generator = new KeyPairFactory(backends, secrets, pairCheck, octetKeys);
+        this.generator = new KeyPairFactory(backends, secrets, pairCheck, octetKeys, keys.trees());
         this.importer = new KeyImporter(backends, secrets, pairCheck, octetKeys);
         this.passwords = new PasswordKeys(backends, secrets);
         // Validated modules refuse HMAC keys as short as a PIN.
@@ -319,7 +319,7 @@ public final class CryptoModule implements AutoCloseable {
 
     /**
      * Computes a signature or MAC over {@code length} bytes from {@code offset}. ECDSA returns fixed-width {@code r ||
-     * s}.
+     * s}. A stateful key needs a {@link MechanismParameters.Leaf} that was never used before.
      */
     public Outcome<byte[]> sign(
             UsableKey key, Mechanism mechanism, MechanismParameters parameters, byte[] data, int offset, int length) {

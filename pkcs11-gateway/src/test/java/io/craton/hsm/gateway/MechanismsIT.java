@@ -98,6 +98,25 @@ class MechanismsIT {
         for (ParameterSet set : OCTETS) {
             keys.put(set.keyType(), octets(set));
         }
+        keys.put(
+                KeyType.HSS,
+                stateful(
+                        Ckm.HSS_KEY_PAIR_GEN,
+                        new WireTemplate(),
+                        new WireTemplate()
+                                .number(Cka.HSS_LEVELS, 1)
+                                .number(Cka.HSS_LMS_TYPES, 5)
+                                .number(Cka.HSS_LMOTS_TYPES, 2)));
+        keys.put(
+                KeyType.XMSS,
+                stateful(
+                        Ckm.XMSS_KEY_PAIR_GEN, new WireTemplate().number(Cka.PARAMETER_SET, 0x0d), new WireTemplate()));
+        keys.put(
+                KeyType.XMSSMT,
+                stateful(
+                        Ckm.XMSSMT_KEY_PAIR_GEN,
+                        new WireTemplate().number(Cka.PARAMETER_SET, 0x22),
+                        new WireTemplate()));
         peer = read(keysOf(Mechanism.ECDSA).open(), Cka.EC_POINT);
     }
 
@@ -165,6 +184,17 @@ class MechanismsIT {
                                         : open.number(Cka.PARAMETER_SET, set.number()))
                                 .attributes(),
                         new WireTemplate().attributes()),
+                Reply.GenerateKeyPair.class);
+        return new Keys(pair.publicKey(), pair.privateKey());
+    }
+
+    private Keys stateful(long mechanism, WireTemplate open, WireTemplate secret) throws IOException {
+        Reply.GenerateKeyPair pair = client.get(
+                new Request.GenerateKeyPair(
+                        session,
+                        new Wire.MechanismUse(mechanism, Slice.EMPTY),
+                        open.attributes(),
+                        secret.flag(Cka.TOKEN, true).attributes()),
                 Reply.GenerateKeyPair.class);
         return new Keys(pair.publicKey(), pair.privateKey());
     }

@@ -215,6 +215,17 @@ public enum Algorithm {
             "SLH-DSA",
             "FIPS 205",
             octetSignature(KeyType.SLH_DSA, Kind.SIGNING_CONTEXT).slow(SIGN).approved()),
+    /** SP 800-208 approves generating keys and signatures only in hardware modules. The same holds for XMSS. */
+    HSS(
+            "HSS and LMS",
+            "RFC 8554; SP 800-208",
+            statefulSignature(KeyType.HSS).inApprovedMode(ApprovedUse.SIGNATURE_VERIFICATION)),
+    /** Approved mode does not verify these signatures, because the validated module lacks the algorithm. */
+    XMSS("XMSS and XMSS^MT", "RFC 8391; SP 800-208", statefulSignature(KeyType.XMSS)),
+    STATEFUL_KEY_PAIR(
+            "Key pair generation for stateful signatures",
+            "SP 800-208, sections 6 and 7",
+            Definition.of(GENERATE_KEY_PAIR).slow(GENERATE_KEY_PAIR).on(BC)),
     OCTET_KEY_PAIR(
             "Key pair generation for Edwards, Montgomery and post-quantum keys",
             "The standard of the key type",
@@ -263,6 +274,10 @@ public enum Algorithm {
                 .output(Output.KEY_SIZE)
                 .multiPart()
                 .on(BC);
+    }
+
+    private static Definition statefulSignature(KeyType keyType) {
+        return octetSignature(keyType, Kind.NONE).slow(SIGN).approvedOnlyTo(VERIFY);
     }
 
     private static Definition kem(KeyType keyType) {

@@ -27,9 +27,13 @@ final class ApprovedMode {
         if (mechanism.algorithm() != Algorithm.DIGEST && isOfSha1(mechanism)) {
             return Blocked.SHA_1;
         }
+        if (operation != Operation.VERIFY
+                && mechanism.keyType().filter(KeyType::isStateful).isPresent()) {
+            return Blocked.STATEFUL_SIGNING;
+        }
         return switch (mechanism.algorithm().approvedUse().orElse(null)) {
             case null -> mechanism.algorithm() == Algorithm.RSA_RAW ? blocksRaw(operation) : Blocked.ALGORITHM;
-            case HASH, MAC, KEY_WRAPPING, HYBRID_KEY_TRANSPORT, KEY_PAIR_GENERATION -> null;
+            case HASH, MAC, SIGNATURE_VERIFICATION, KEY_WRAPPING, HYBRID_KEY_TRANSPORT, KEY_PAIR_GENERATION -> null;
             case KEY_GENERATION -> isFor(mechanism, KeyType.HKDF) ? Blocked.ALGORITHM : null;
             case ENCRYPTION, AUTHENTICATED_ENCRYPTION -> isTransport(operation) ? Blocked.KEY_TRANSPORT : null;
             case KEY_ENCAPSULATION -> isTransport(operation) ? null : Blocked.KEY_TRANSPORT;
@@ -69,7 +73,7 @@ final class ApprovedMode {
             case null -> sizes;
             case RSA -> KeySizes.RSA;
             case EC -> EC_SIZES;
-            case AES -> sizes;
+            case AES, HSS -> sizes;
             default -> new KeySizes(MIN_SECRET_BYTES, sizes.max(), sizes.unit());
         };
     }

@@ -8,6 +8,8 @@ public enum ApprovedUse {
     HASH,
     MAC,
     SIGNATURE,
+    /** Verifies signatures, but does not create them. */
+    SIGNATURE_VERIFICATION,
     ENCRYPTION,
     AUTHENTICATED_ENCRYPTION,
     KEY_WRAPPING,

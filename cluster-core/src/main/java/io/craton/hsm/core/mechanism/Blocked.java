@@ -5,6 +5,7 @@ public enum Blocked {
     SHA_1("SHA-1 is allowed only as a digest"),
     HASHED_OUTSIDE("the validated module must hash the message itself"),
     KEY_TRANSPORT("only AES-KW, AES-KWP and RSA-OAEP may wrap keys, and RSA may encrypt only keys"),
+    STATEFUL_SIGNING("SP 800-208 allows only hardware modules to create stateful keys and signatures"),
     ALGORITHM("approved mode does not include the algorithm");
 
     private final String reason;

@@ -34,6 +34,7 @@ public record KeySizes(int min, int max, Unit unit) {
             case RSA -> RSA;
             case EC -> bits(256, 521);
             case SECRET -> type == KeyType.AES ? bytes(16, 32) : bytes(1, 512);
+            case STATEFUL -> NONE;
             case OCTETS -> {
                 List<ParameterSet> sets = Arrays.stream(ParameterSet.values())
                         .filter(set -> set.keyType() == type)

@@ -156,6 +156,12 @@ public enum Mechanism {
     HASH_SLH_DSA_SHAKE128(129, Algorithm.SLH_DSA.with(Hash.SHAKE_128)),
     HASH_SLH_DSA_SHAKE256(130, Algorithm.SLH_DSA.with(Hash.SHAKE_256)),
 
+    HSS_KEY_PAIR_GEN(131, Algorithm.STATEFUL_KEY_PAIR.with(KeyType.HSS)),
+    HSS(132, Algorithm.HSS),
+    XMSS_KEY_PAIR_GEN(133, Algorithm.STATEFUL_KEY_PAIR.with(KeyType.XMSS)),
+    XMSS(134, Algorithm.XMSS),
+    XMSSMT_KEY_PAIR_GEN(135, Algorithm.STATEFUL_KEY_PAIR.with(KeyType.XMSSMT)),
+    XMSSMT(136, Algorithm.XMSS.with(KeyType.XMSSMT)),
     /** Vendor-defined: PKCS#11 has no hybrid KEM yet. */
     CRATON_XWING_KEY_PAIR_GEN(
             226, Algorithm.OCTET_KEY_PAIR.with(KeyType.CRATON_XWING).notApproved()),

@@ -149,6 +149,12 @@ public sealed interface MechanismParameters {
     /** CK_HASH_SIGN_ADDITIONAL_CONTEXT: the input is a digest that was computed with {@code hash}. */
     record DigestContext(Hedge hedge, Octets context, Hash hash) implements MechanismParameters {}
 
+    /**
+     * The one-time key with which a stateful key signs. Applications cannot pass it: the node takes it from the
+     * counter of the key. Signing two messages with the same index lets anyone forge signatures.
+     */
+    record Leaf(long index) implements MechanismParameters {}
+
     /** CK_HEDGE_TYPE: whether a signature uses fresh random bytes. PREFERRED is treated as REQUIRED. */
     enum Hedge {
         PREFERRED,

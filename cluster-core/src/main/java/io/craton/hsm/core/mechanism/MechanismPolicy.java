@@ -13,7 +13,7 @@ import java.util.Set;
  * Which mechanisms a node serves. If {@code approvedOnly} is set, all other switches are off.
  *
  * @param approvedOnly whether the node is in approved mode
- * @param postQuantum whether ML-KEM, ML-DSA, SLH-DSA and X-Wing are served
+ * @param postQuantum whether ML-KEM, ML-DSA, SLH-DSA, X-Wing, HSS and XMSS are served
  * @param weakRsa whether RSA keys below 2048 bits may verify signatures; they can never do anything else
  * @param sha1Signatures whether signatures with SHA-1 may be created; they can always be verified
  */
@@ -23,8 +23,14 @@ public record MechanismPolicy(boolean approvedOnly, boolean postQuantum, boolean
 
     public static final MechanismPolicy APPROVED = new MechanismPolicy(true, false, false, false);
 
-    private static final Set<KeyType> POST_QUANTUM =
-            EnumSet.of(KeyType.ML_KEM, KeyType.ML_DSA, KeyType.SLH_DSA, KeyType.CRATON_XWING);
+    private static final Set<KeyType> POST_QUANTUM = EnumSet.of(
+            KeyType.ML_KEM,
+            KeyType.ML_DSA,
+            KeyType.SLH_DSA,
+            KeyType.CRATON_XWING,
+            KeyType.HSS,
+            KeyType.XMSS,
+            KeyType.XMSSMT);
 
     public MechanismPolicy {
         postQuantum &= !approvedOnly;

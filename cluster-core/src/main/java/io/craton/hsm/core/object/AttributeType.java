@@ -79,6 +79,14 @@ public enum AttributeType {
     PROFILE_ID(69, Kind.NUMBER),
     MECHANISM_TYPE(70, Kind.MECHANISM),
 
+    HSS_LEVELS(71, Kind.NUMBER),
+    HSS_LMS_TYPE(72, Kind.NUMBER),
+    HSS_LMOTS_TYPE(73, Kind.NUMBER),
+    /** This and the next are arrays of unsigned longs. */
+    HSS_LMS_TYPES(74, Kind.BYTES),
+    HSS_LMOTS_TYPES(75, Kind.BYTES),
+    /** Never stored: it is computed from the counter of the key when it is read. */
+    HSS_KEYS_REMAINING(76, Kind.NUMBER),
     PARAMETER_SET(80, Kind.NUMBER),
     SEED(81, Kind.BYTES),
     ENCAPSULATE(82, Kind.FLAG),

@@ -16,6 +16,9 @@ public enum KeyType {
     ML_KEM(12, Form.OCTETS),
     ML_DSA(13, Form.OCTETS),
     SLH_DSA(14, Form.OCTETS),
+    HSS(15, Form.STATEFUL),
+    XMSS(16, Form.STATEFUL),
+    XMSSMT(17, Form.STATEFUL),
     HKDF(200, Form.SECRET),
     /** Vendor-defined: X-Wing, which combines X25519 and ML-KEM-768. */
     CRATON_XWING(201, Form.OCTETS),
@@ -39,6 +42,8 @@ public enum KeyType {
         EC,
         /** A key pair of byte strings, as defined by a {@link ParameterSet}. */
         OCTETS,
+        /** A key pair whose private key is a tree of one-time keys. Each signature uses up one of them. */
+        STATEFUL,
         /** A single byte string. */
         SECRET
     }
@@ -63,6 +68,11 @@ public enum KeyType {
     /** Whether its keys are secret keys. */
     public boolean isSecret() {
         return form == Form.SECRET;
+    }
+
+    /** Whether its private keys may sign only with an index that was never used before. */
+    public boolean isStateful() {
+        return form == Form.STATEFUL;
     }
 
     /** The type with that persisted number. */

@@ -63,6 +63,9 @@ final class MechanismTableTest {
                         "GENERATE_KEY_PAIR RSA_KEY_PAIR",
                         "GENERATE_KEY_PAIR OCTET_KEY_PAIR",
                         "SIGN SLH_DSA",
+                        "GENERATE_KEY_PAIR STATEFUL_KEY_PAIR",
+                        "SIGN HSS",
+                        "SIGN XMSS",
                         "GENERATE PBKDF2");
         assertThat(Mechanism.ML_DSA_KEY_PAIR_GEN.pace(Operation.GENERATE_KEY_PAIR))
                 .isEqualTo(Pace.QUICK);
@@ -223,6 +226,7 @@ final class MechanismTableTest {
             - `CKA_PARAMETER_SET` accepts every parameter set of FIPS 203, 204 and 205. Post-quantum, Edwards
               and Montgomery keys need the backend `bc`.
             - `CKM_CRATON_XWING` is X-Wing, a hybrid of X25519 and ML-KEM-768 ([constants](../deviations.md)).
+            - HSS and XMSS keys are [stateful](../concepts/stateful-signatures.md), and need the backend `bc`.
             - AES keys have 16, 24 or 32 bytes.
             - Each HMAC also accepts keys of its own type, such as `CKK_SHA256_HMAC`. HKDF also accepts
               `CKK_HKDF`.

@@ -1,8 +1,10 @@
 package io.craton.hsm.crypto.adapter;
 
 import io.craton.hsm.crypto.backend.OctetKey;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.util.List;
@@ -12,8 +14,10 @@ import org.bouncycastle.crypto.digests.SHAKEDigest;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
+import org.bouncycastle.crypto.params.HSSPublicKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
+import org.bouncycastle.crypto.signers.HSSSigner;
 import org.bouncycastle.jcajce.provider.asymmetric.ec.KeyAgreementSpi;
 import org.bouncycastle.jcajce.provider.asymmetric.ec.KeyFactorySpi;
 import org.bouncycastle.jcajce.provider.asymmetric.ec.KeyPairGeneratorSpi;
@@ -86,6 +90,20 @@ public final class BcBackend extends JcaBackend {
             case "XWING" -> BcXwing.publicKey(value);
             default -> throw new NoSuchAlgorithmException(set);
         };
+    }
+
+    @Override
+    public OctetKey.Verifying hssPublicKey(byte[] value) throws InvalidKeyException {
+        try {
+            HSSPublicKeyParameters key = HSSPublicKeyParameters.getInstance(value);
+            return new HssVerifier((message, signature) -> {
+                HSSSigner verifier = new HSSSigner();
+                verifier.init(false, key);
+                return verifier.verifySignature(message, signature);
+            });
+        } catch (IOException e) {
+            throw new InvalidKeyException(e);
+        }
     }
 
     @Override

@@ -1,10 +1,18 @@
 package io.craton.hsm.crypto.adapter;
 
+import io.craton.hsm.crypto.backend.OctetKey;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
 import java.security.Provider;
+import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.Signature;
 import java.security.spec.AlgorithmParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import javax.crypto.Cipher;
 
@@ -23,6 +31,9 @@ public final class BcFipsBackend extends JcaBackend {
      * results would differ between nodes. Key attributes control key usage instead.
      */
     private static final String ALLOW_MULTI_USE = "org.bouncycastle.rsa.allow_multi_use";
+
+    /** The start of a SubjectPublicKeyInfo, with the lengths of the whole, its BIT STRING and the OCTET STRING. */
+    private static final String HSS_INFO = "30%02x300d060b2a864886f70d010910031103%02x0004%02x";
 
     /** The shortest IV that an approved module accepts (SP 800-38D, section 8.2). */
     private static final int MIN_GCM_IV_BYTES = 12;
@@ -84,6 +95,25 @@ public final class BcFipsBackend extends JcaBackend {
                     case "AES/KWP/NoPadding" -> "AESKWP";
                     default -> transformation;
                 });
+    }
+
+    /** The FIPS module calls HSS "LMS", and expects the key inside an OCTET STRING, as before RFC 9708. */
+    @Override
+    public OctetKey.Verifying hssPublicKey(byte[] value) throws GeneralSecurityException {
+        HexFormat hex = HexFormat.of();
+        int length = value.length;
+        byte[] info = hex.parseHex(HSS_INFO.formatted(length + 20, length + 3, length) + hex.formatHex(value));
+        PublicKey key = KeyFactory.getInstance("LMS", provider()).generatePublic(new X509EncodedKeySpec(info));
+        return new HssVerifier((message, signature) -> {
+            Signature verifier = signature("LMS");
+            verifier.initVerify(key);
+            verifier.update(message);
+            // With one level, the module expects the LMS signature without the count of signed keys, which is 0.
+            return ByteBuffer.wrap(value).getInt() == 1
+                    ? ByteBuffer.wrap(signature).getInt() == 0
+                            && verifier.verify(Arrays.copyOfRange(signature, Integer.BYTES, signature.length))
+                    : verifier.verify(signature);
+        });
     }
 
     @Override

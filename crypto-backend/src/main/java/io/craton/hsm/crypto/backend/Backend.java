@@ -85,6 +85,11 @@ public interface Backend {
     /** Parses a byte-string public key. Throws if the value is not a valid key. */
     OctetKey octetPublicKey(String set, byte[] value) throws GeneralSecurityException;
 
+    /** Parses an HSS public key (RFC 8554, section 6.1). */
+    default OctetKey.Verifying hssPublicKey(byte[] value) throws GeneralSecurityException {
+        throw new NoSuchAlgorithmException("HSS");
+    }
+
     Signature signature(String algorithm) throws GeneralSecurityException;
 
     Cipher cipher(String transformation) throws GeneralSecurityException;

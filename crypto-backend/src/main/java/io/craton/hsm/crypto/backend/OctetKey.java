@@ -74,7 +74,7 @@ public interface OctetKey extends Key {
         boolean verifyRepresentative(byte[] mu, byte[] signature);
     }
 
-    /** ML-DSA.Verify_internal (FIPS 204, algorithm 8) or slh_verify_internal (FIPS 205, algorithm 20). */
+    /** ML-DSA.Verify_internal (FIPS 204, algorithm 8), slh_verify_internal (FIPS 205, algorithm 20), HSS or XMSS. */
     interface Verifying extends OctetKey, PublicKey {
         boolean verify(byte[] message, byte[] signature);
     }

@@ -8,12 +8,14 @@ import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.x509.Der;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -29,6 +31,10 @@ public final class KeyTemplates {
 
     /** The attributes of the key in a SubjectPublicKeyInfo (RFC 5280, section 4.1). */
     public static Attributes publicKey(byte[] info) throws Der.MalformedException {
+        Optional<StatefulPublicKey> stateful = StatefulPublicKey.ofInfo(Octets.copyOf(info));
+        if (stateful.isPresent()) {
+            return stateful.get().template();
+        }
         Der.Reader fields = new Der.Reader(info).enter(Der.SEQUENCE);
         Attributes kind = algorithm(fields.enter(Der.SEQUENCE));
         byte[] bits = fields.enter(Der.BIT_STRING).rest();

@@ -39,6 +39,9 @@ record Admission(MechanismPolicy policy) {
         if (!policy.allows(mechanism, operation, inBits ? key.bits() : key.bytes())) {
             return Fault.KEY_SIZE_RANGE;
         }
+        if (parameters instanceof MechanismParameters.Leaf) {
+            return key.type().isStateful() && operation == Operation.SIGN ? null : Fault.MECHANISM_PARAM_INVALID;
+        }
         return policy.takes(mechanism, parameters) && backendAccepts(parameters, key)
                 ? null
                 : Fault.MECHANISM_PARAM_INVALID;

@@ -120,6 +120,7 @@ public final class Backends {
             case RSA -> Mechanism.SHA256_RSA_PKCS;
             case EC -> Mechanism.EC_KEY_PAIR_GEN;
             case OCTETS -> pairGeneration(type);
+            case STATEFUL -> Mechanism.valueOf(type.name());
             case SECRET -> type == KeyType.AES ? Mechanism.AES_GCM : Mechanism.SHA256_HMAC;
         };
     }

@@ -196,6 +196,7 @@ sealed interface Engine {
             case ECDSA -> new Ecdsa.Signer(key);
             case EDDSA -> new EdDsa.Signer(key);
             case ML_DSA, SLH_DSA -> new ContextSignature.Signer(key, mechanism.hash());
+            case HSS, XMSS -> new StatefulSignature.Signer(key);
             case HMAC, AES_CMAC, AES_GMAC -> new Macs.Signer(Macs.on(backends, key, mechanism));
             case TLS_PRF -> new TlsPrf.Signer(backends, key);
             default -> throw new IllegalArgumentException(mechanism + " does not sign");
@@ -218,6 +219,7 @@ sealed interface Engine {
             case ECDSA -> new Ecdsa.Verifier(key);
             case EDDSA -> new EdDsa.Verifier(key);
             case ML_DSA, SLH_DSA -> new ContextSignature.Verifier(key, mechanism.hash());
+            case HSS, XMSS -> new StatefulSignature.Verifier(key);
             case HMAC, AES_CMAC, AES_GMAC -> new Macs.Verifier(Macs.on(backends, key, mechanism));
             case TLS_PRF -> new TlsPrf.Verifier(backends, key);
             default -> throw new IllegalArgumentException(mechanism + " does not verify");

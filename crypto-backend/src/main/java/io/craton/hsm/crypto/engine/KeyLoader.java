@@ -8,6 +8,9 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulPublicKey;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
+import io.craton.hsm.core.object.stateful.XmssScheme;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.backend.Backend;
@@ -17,6 +20,9 @@ import io.craton.hsm.crypto.encoding.OctetKeyEncoding;
 import io.craton.hsm.crypto.encoding.RsaEncoding;
 import io.craton.hsm.crypto.memory.SecretBackedKey;
 import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.crypto.stateful.StatefulPrivateKey;
+import io.craton.hsm.crypto.stateful.TreeCache;
+import io.craton.hsm.crypto.stateful.XmssVerifier;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.Key;
@@ -37,12 +43,17 @@ public final class KeyLoader implements AutoCloseable {
     private final SecretMemory secrets;
     private final Set<UsableKey> open = ConcurrentHashMap.newKeySet();
 
+    private final TreeCache trees = new TreeCache();
+
     public KeyLoader(Backends backends, SecretMemory secrets) {
         this.backends = backends;
         this.secrets = secrets;
     }
 
     public Outcome<UsableKey> load(ObjectClass objectClass, KeyType type, Attributes facts, Optional<Secret> material) {
+        if (type.isStateful() && objectClass.isKey()) {
+            return loadStateful(objectClass, type, facts, material);
+        }
         return switch (objectClass) {
             case PUBLIC_KEY ->
                 type == KeyType.RSA || type == KeyType.EC
@@ -84,7 +95,7 @@ public final class KeyLoader implements AutoCloseable {
                                 .map(bytes -> Outcome.done(curve.get().spki(bytes)))
                                 .orElseGet(() -> Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID));
             }
-            case OCTETS, SECRET -> Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
+            case OCTETS, STATEFUL, SECRET -> Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         };
     }
 
@@ -97,6 +108,48 @@ public final class KeyLoader implements AutoCloseable {
                         ObjectClass.PUBLIC_KEY,
                         type,
                         backend -> backend.octetPublicKey(set.get().name(), value.get()));
+    }
+
+    /** The Merkle trees of the stateful keys of this loader. */
+    public TreeCache trees() {
+        return trees;
+    }
+
+    /** The material of a private key is only its secret. The parameters and the public key are in {@code facts}. */
+    private Outcome<UsableKey> loadStateful(
+            ObjectClass objectClass, KeyType type, Attributes facts, Optional<Secret> material) {
+        Optional<StatefulPublicKey> known = StatefulPublicKey.of(facts).filter(key -> key.type() == type);
+        if (known.isEmpty()) {
+            return Outcome.refused(Fault.TEMPLATE_INCOMPLETE);
+        }
+        StatefulPublicKey open = known.get();
+        if (objectClass == ObjectClass.PUBLIC_KEY) {
+            return parseStateful(
+                    objectClass, type, backend -> new StatefulSignature.VerifyingKey(open, verifier(backend, open)));
+        }
+        Optional<StatefulScheme> scheme =
+                StatefulScheme.of(facts.toBuilder().put(type).build());
+        if (scheme.isEmpty() || material.isEmpty()) {
+            return Outcome.refused(Fault.TEMPLATE_INCOMPLETE);
+        }
+        return material.get()
+                .withBytes(secret -> parseStateful(
+                        objectClass,
+                        type,
+                        backend -> new StatefulPrivateKey(
+                                scheme.get(), secret, open.value(), verifier(backend, open), trees)));
+    }
+
+    /** Stateful keys have no size in PKCS#11. */
+    private Outcome<UsableKey> parseStateful(ObjectClass objectClass, KeyType type, Parse parse) {
+        return parse(objectClass, type, backends.forKeys(type), parse, _ -> 0);
+    }
+
+    private static OctetKey.Verifying verifier(Backend backend, StatefulPublicKey key) throws GeneralSecurityException {
+        return key.type() == KeyType.HSS
+                ? backend.hssPublicKey(key.value().toByteArray())
+                : new XmssVerifier(
+                        (XmssScheme) StatefulScheme.of(key.template()).orElseThrow(), key.value());
     }
 
     private static Key octetKey(Backend backend, byte[] pkcs8) throws GeneralSecurityException {
@@ -133,7 +186,7 @@ public final class KeyLoader implements AutoCloseable {
                         backend -> backend.privateKey(Backend.Family.EC, pkcs8)));
             case OCTETS ->
                 material.withBytes(pkcs8 -> parse(ObjectClass.PRIVATE_KEY, type, backend -> octetKey(backend, pkcs8)));
-            case SECRET -> Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
+            case STATEFUL, SECRET -> Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         };
     }
 

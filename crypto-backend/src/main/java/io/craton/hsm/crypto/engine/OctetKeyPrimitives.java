@@ -7,6 +7,8 @@ import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.crypto.backend.OctetKey;
+import io.craton.hsm.crypto.stateful.StatefulPrivateKey;
+import java.security.InvalidKeyException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,15 @@ public final class OctetKeyPrimitives {
     /** The public half of a private key. */
     public static byte[] publicValue(UsableKey key) {
         return ((OctetKey.Private) key.key()).publicValue();
+    }
+
+    /** Whether a stateful private key belongs to the public key in its attributes. */
+    public static boolean matchesPublicKey(UsableKey key) {
+        try {
+            return ((StatefulPrivateKey) key.key()).matchesPublicKey();
+        } catch (InvalidKeyException e) {
+            return false;
+        }
     }
 
     public static Optional<byte[]> agree(UsableKey key, byte[] peer) {

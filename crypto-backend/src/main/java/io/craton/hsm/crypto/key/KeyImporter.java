@@ -43,6 +43,7 @@ public final class KeyImporter {
                     case RSA -> rsa.importPublic(attributes);
                     case EC -> ec.importPublic(attributes);
                     case OCTETS -> octetKeys.importPublic(type, attributes);
+                    case STATEFUL -> StatefulKeyFactory.importPublic(type, attributes);
                     case SECRET -> Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
                 };
             case PRIVATE_KEY ->
@@ -50,7 +51,7 @@ public final class KeyImporter {
                     case RSA -> rsa.importPrivate(attributes, material);
                     case EC -> ec.importPrivate(attributes, material);
                     case OCTETS -> octetKeys.importPrivate(type, attributes, material);
-                    case SECRET -> Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
+                    case STATEFUL, SECRET -> Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
                 };
             case SECRET_KEY ->
                 type.isSecret()
@@ -151,6 +152,7 @@ public final class KeyImporter {
                         ? read(material, pkcs8 -> EcCurve.ofPkcs8(pkcs8).scalar(pkcs8))
                         : Outcome.refused(Fault.ATTRIBUTE_TYPE_INVALID);
             case OCTETS -> octetKeys.export(material, which);
+            case STATEFUL -> Outcome.refused(Fault.ATTRIBUTE_TYPE_INVALID);
         };
     }
 

@@ -12,6 +12,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.backend.Backend;
@@ -23,6 +24,7 @@ import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.crypto.stateful.TreeCache;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.InvalidAlgorithmParameterException;
@@ -47,12 +49,19 @@ public final class KeyPairFactory {
     private final SecretMemory secrets;
     private final PairwiseCheck pairCheck;
     private final OctetKeyImport octetKeys;
+    private final StatefulKeyFactory statefulKeys;
 
-    public KeyPairFactory(Backends backends, SecretMemory secrets, PairwiseCheck pairCheck, OctetKeyImport octetKeys) {
+    public KeyPairFactory(
+            Backends backends,
+            SecretMemory secrets,
+            PairwiseCheck pairCheck,
+            OctetKeyImport octetKeys,
+            TreeCache trees) {
         this.backends = backends;
         this.secrets = secrets;
         this.pairCheck = pairCheck;
         this.octetKeys = octetKeys;
+        this.statefulKeys = new StatefulKeyFactory(secrets, pairCheck, trees);
     }
 
     public Outcome<GeneratedKeyPair> generate(Mechanism mechanism, KeyPairParameters parameters) {
@@ -63,8 +72,14 @@ public final class KeyPairFactory {
             when mechanism.accepts(set.keyType())
                     && mechanism.algorithm() == Algorithm.OCTET_KEY_PAIR
                     && backends.have(mechanism) -> octetKeys.generate(set);
-            case KeyPairParameters.Rsa _, KeyPairParameters.Ec _, KeyPairParameters.Octet _ ->
-                Outcome.refused(Fault.MECHANISM_INVALID);
+            case KeyPairParameters.Stateful(StatefulScheme scheme)
+            when mechanism.accepts(scheme.keyType())
+                    && mechanism.algorithm() == Algorithm.STATEFUL_KEY_PAIR
+                    && backends.have(mechanism) -> statefulKeys.generate(scheme);
+            case KeyPairParameters.Rsa _,
+                    KeyPairParameters.Ec _,
+                    KeyPairParameters.Octet _,
+                    KeyPairParameters.Stateful _ -> Outcome.refused(Fault.MECHANISM_INVALID);
         };
     }
 

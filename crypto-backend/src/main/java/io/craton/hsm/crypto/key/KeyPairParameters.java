@@ -2,6 +2,7 @@ package io.craton.hsm.crypto.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 
 /** The parameters for generating a key pair. */
 public sealed interface KeyPairParameters {
@@ -13,4 +14,7 @@ public sealed interface KeyPairParameters {
 
     /** A pair of byte-string keys. */
     record Octet(ParameterSet set) implements KeyPairParameters {}
+
+    /** An HSS, XMSS or XMSS^MT pair. */
+    record Stateful(StatefulScheme scheme) implements KeyPairParameters {}
 }

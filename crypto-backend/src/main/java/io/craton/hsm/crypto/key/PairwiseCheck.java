@@ -8,6 +8,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.backend.OctetKey;
 import io.craton.hsm.crypto.encoding.OctetKeyEncoding;
@@ -61,6 +62,21 @@ public final class PairwiseCheck {
 
     boolean checkGeneratedPair(ParameterSet set, byte[] value, Secret material) {
         return reported(set.keyType(), isPair(set, value, material));
+    }
+
+    /**
+     * A signature would use up a one-time key. Instead, the stored key must reproduce the identifier and the root of the
+     * public key.
+     */
+    boolean checkGeneratedPair(StatefulScheme scheme, Attributes facts, Secret material) {
+        Attributes all = facts.toBuilder().putAll(scheme.attributes()).build();
+        Outcome<Boolean> matches = keys.load(ObjectClass.PRIVATE_KEY, scheme.keyType(), all, Optional.of(material))
+                .map(key -> {
+                    try (key) {
+                        return OctetKeyPrimitives.matchesPublicKey(key);
+                    }
+                });
+        return reported(scheme.keyType(), matches.equals(Outcome.done(true)));
     }
 
     private boolean reported(KeyType type, boolean isPair) {

@@ -57,6 +57,7 @@ public final class FirstUseAnswers {
         answers.addAll(rsa());
         answers.addAll(derivations());
         answers.addAll(OctetKeyAnswers.all());
+        answers.addAll(StatefulAnswers.all());
         answers.addAll(DerivationAnswers.all());
         return answers;
     }

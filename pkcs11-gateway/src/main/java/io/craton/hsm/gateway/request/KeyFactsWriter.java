@@ -9,6 +9,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.gateway.wire.Ckf;
 import io.craton.hsm.gateway.wire.Reply;
 import java.util.Optional;
@@ -57,6 +58,9 @@ final class KeyFactsWriter {
                         .orElse(0);
             case OCTETS ->
                 ParameterSet.of(keyType, facts).map(ParameterSet::outputBytes).orElse(0);
+            // An HSS public key does not determine the length of its signatures.
+            case STATEFUL ->
+                StatefulScheme.of(facts).map(StatefulScheme::signatureBytes).orElse(0);
             case SECRET ->
                 facts.number(AttributeType.VALUE_LEN).map(Math::toIntExact).orElse(0);
         };

@@ -9,6 +9,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -61,6 +62,11 @@ final class DataPlane {
         this.limits = limits;
     }
 
+    /** Work with a key and the caller's parameters, or with the index that this node has taken for a stateful key. */
+    interface Computation<T> {
+        Outcome<T> apply(UsableKey key, MechanismParameters parameters);
+    }
+
     /**
      * Applies {@code work} to the key if the session may use it this way. A key with CKA_ALWAYS_AUTHENTICATE is refused
      * with USER_NOT_LOGGED_IN.
@@ -81,7 +87,13 @@ final class DataPlane {
                         operation,
                         use,
                         resolved -> key(resolved.object())
-                                .flatMap(counted(call, charge, resolved.object(), pace(operation, use), work))));
+                                .flatMap(counted(
+                                        call,
+                                        charge,
+                                        resolved.object(),
+                                        pace(operation, use),
+                                        use,
+                                        (key, _) -> work.apply(key)))));
     }
 
     /** The same for an operation that accepts a context-specific login, which is bound to the whole {@code input}. */
@@ -91,14 +103,15 @@ final class DataPlane {
             Operation operation,
             OperationSpec use,
             Input input,
-            Function<UsableKey, Outcome<T>> work) {
+            Computation<T> work) {
         UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
         return metered(
                 operation,
                 use,
                 () -> withGrant(call, session, operation, use, resolved -> {
                     EdgeObject object = resolved.object();
-                    Function<UsableKey, Outcome<T>> inPlace = counted(call, charge, object, pace(operation, use), work);
+                    Function<UsableKey, Outcome<T>> inPlace =
+                            counted(call, charge, object, pace(operation, use), use, work);
                     return object.needsPinPerUse()
                             ? loans.once(call, session, operation, use, object, input, inPlace)
                             : key(object).flatMap(inPlace);
@@ -107,10 +120,17 @@ final class DataPlane {
 
     /** Counts the use against the key's limits when nothing else can refuse it, and then computes with a permit. */
     private <T> Function<UsableKey, Outcome<T>> counted(
-            Call call, UsageBudget.Charge charge, EdgeObject object, Pace pace, Function<UsableKey, Outcome<T>> work) {
+            Call call,
+            UsageBudget.Charge charge,
+            EdgeObject object,
+            Pace pace,
+            OperationSpec use,
+            Computation<T> work) {
         return key -> charge.pay(object) instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
                 ? Outcome.refused(fault)
-                : dispatcher.onCallerThread(call, pace, () -> work.apply(key));
+                : charge.parameters(use, key)
+                        .flatMap(
+                                parameters -> dispatcher.onCallerThread(call, pace, () -> work.apply(key, parameters)));
     }
 
     private Outcome<UsableKey> key(EdgeObject object) {
@@ -220,7 +240,8 @@ final class DataPlane {
                 charge,
                 object,
                 Pace.QUICK,
-                key -> crypto.begin(operation, use.mechanism(), use.parameters(), key));
+                use,
+                (key, parameters) -> crypto.begin(operation, use.mechanism(), parameters, key));
         return object.needsPinPerUse()
                 ? loans.begin(call, session, operation, use, object, begin)
                 : key(object).flatMap(begin);

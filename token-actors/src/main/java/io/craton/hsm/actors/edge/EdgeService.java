@@ -215,7 +215,8 @@ final class EdgeService implements HsmService {
                 Operation.SIGN,
                 use,
                 data,
-                key -> crypto.sign(key, use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
+                (key, parameters) ->
+                        crypto.sign(key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
     private Outcome<Outcome.Unit> verify(
@@ -236,8 +237,8 @@ final class EdgeService implements HsmService {
                 Operation.SIGN_RECOVER,
                 use,
                 data,
-                key -> crypto.signRecoverably(
-                        key, use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
+                (key, parameters) -> crypto.signRecoverably(
+                        key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
     private Outcome<byte[]> verifyRecover(Call call, SessionHandle session, OperationSpec use, Input signature) {
@@ -272,8 +273,8 @@ final class EdgeService implements HsmService {
                 Operation.DECRYPT,
                 use,
                 data,
-                key -> crypto.decrypt(
-                        key, use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
+                (key, parameters) ->
+                        crypto.decrypt(key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
     @Override

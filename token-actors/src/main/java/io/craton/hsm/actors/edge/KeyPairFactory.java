@@ -17,6 +17,7 @@ import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyPairAttributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.key.GeneratedKeyPair;
 import io.craton.hsm.crypto.key.KeyPairParameters;
@@ -88,6 +89,7 @@ final class KeyPairFactory {
         return switch (wanted) {
             case KeyPairAttributes.Wanted.Rsa(int bits, Octets exponent) -> new KeyPairParameters.Rsa(bits, exponent);
             case KeyPairAttributes.Wanted.Ec(Octets curve) -> new KeyPairParameters.Ec(curve);
+            case KeyPairAttributes.Wanted.Stateful(StatefulScheme scheme) -> new KeyPairParameters.Stateful(scheme);
             case KeyPairAttributes.Wanted.Octet(ParameterSet set) -> new KeyPairParameters.Octet(set);
         };
     }

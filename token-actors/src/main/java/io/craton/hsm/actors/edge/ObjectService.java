@@ -3,7 +3,6 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.AttributeAnswer;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.token.TokenMessage;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -11,6 +10,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -27,7 +27,6 @@ import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.crypto.CryptoModule;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -97,15 +96,10 @@ final class ObjectService {
     /** The object's attributes, with its current counters if they are wanted. These are never cached. */
     private Outcome<Attributes> counted(
             Call call, SessionHandle session, ObjectHandle handle, EdgeObject object, List<AttributeType> types) {
-        if (object.limits().isEmpty() || !types.contains(AttributeType.VENDOR_USAGE_COUNTS)) {
+        if (object.limits().isEmpty() || types.stream().noneMatch(LimitStatus::determines)) {
             return Outcome.done(object.attributes());
         }
-        return limits.status(call, session.slot(), handle)
-                .map(status -> object.attributes().toBuilder()
-                        .put(
-                                AttributeType.VENDOR_USAGE_COUNTS,
-                                Octets.wrap(status.countsText().getBytes(StandardCharsets.US_ASCII)))
-                        .build());
+        return limits.status(call, session.slot(), handle).map(status -> status.addedTo(object.attributes()));
     }
 
     /** @param mayUse whether the grants allow reading key material and the value of a data object */
@@ -143,7 +137,7 @@ final class ObjectService {
     }
 
     private Outcome<AttributeAnswer> answer(EdgeObject object, Attributes shown, AttributeType type) {
-        return switch (ObjectRules.reading(object.attributes(), type)) {
+        return switch (ObjectRules.reading(shown, type)) {
             case VALUE ->
                 Outcome.done(ObjectRules.value(shown, type)
                         .<AttributeAnswer>map(AttributeAnswer.Value::new)

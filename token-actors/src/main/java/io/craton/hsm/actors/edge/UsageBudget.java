@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.fault.Fault;
@@ -11,7 +12,9 @@ import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.HeldUses;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.crypto.engine.UsableKey;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +82,13 @@ final class UsageBudget {
             Outcome<Outcome.Unit> paid = take(call, new Counted(slot, handle, limited.get()), key);
             isPaid = paid.isDone();
             return paid;
+        }
+
+        /** The parameters of one computation. A stateful signature gets a new index each time. Call without a permit. */
+        Outcome<MechanismParameters> parameters(OperationSpec use, UsableKey key) {
+            return operation == Operation.SIGN && key.type().isStateful()
+                    ? takeIndex(call, slot, handle).map(MechanismParameters.Leaf::new)
+                    : Outcome.done(use.parameters());
         }
     }
 

@@ -26,6 +26,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,8 @@ class MechanismUseTest {
             digests(mechanism);
             return;
         }
-        for (boolean onToken : new boolean[] {true, false}) {
+        boolean isStateful = mechanism.keyType().orElseThrow().isStateful();
+        for (boolean onToken : isStateful ? List.of(true) : List.of(true, false)) {
             Keys own = keys.computeIfAbsent(
                     mechanism.keyType().orElseThrow() + " " + onToken, _ -> make(mechanism, onToken));
             if (mechanism.does(Operation.SIGN)) {
@@ -109,6 +111,9 @@ class MechanismUseTest {
             case SLH_DSA -> octets(ParameterSet.SLH_DSA_SHA2_128F, place);
             case HKDF -> secret(Mechanism.HKDF_KEY_GEN, place);
             case CRATON_XWING -> octets(ParameterSet.XWING, place);
+            case HSS -> stateful(KeyType.HSS, "H5/W2", place);
+            case XMSS -> stateful(KeyType.XMSS, "XMSS-SHA2_10_192", place);
+            case XMSSMT -> stateful(KeyType.XMSSMT, "XMSSMT-SHA2_20/4_192", place);
             // Each HMAC has its own key generation mechanism, which is used here.
             default -> secret(mechanism, place);
         };
@@ -132,6 +137,15 @@ class MechanismUseTest {
             open.put(AttributeType.PARAMETER_SET, set.number());
         }
         return pair(Mechanism.valueOf(set.keyType() + "_KEY_PAIR_GEN"), open.build(), place);
+    }
+
+    private Keys stateful(KeyType type, String scheme, Attributes place) {
+        Attributes chosen = place.toBuilder()
+                .putAll(StatefulScheme.named(type, scheme).orElseThrow().attributes())
+                .build();
+        return type == KeyType.HSS
+                ? pair(Mechanism.HSS_KEY_PAIR_GEN, place, chosen)
+                : pair(Mechanism.valueOf(type + "_KEY_PAIR_GEN"), chosen, place);
     }
 
     private Keys secret(Mechanism mechanism, Attributes place) {

@@ -19,6 +19,9 @@ final class KeyFacts {
             AttributeType.EC_POINT,
             AttributeType.PUBLIC_KEY_INFO,
             AttributeType.PARAMETER_SET,
+            AttributeType.HSS_LEVELS,
+            AttributeType.HSS_LMS_TYPE,
+            AttributeType.HSS_LMOTS_TYPE,
             AttributeType.VALUE,
             AttributeType.VALUE_LEN);
 

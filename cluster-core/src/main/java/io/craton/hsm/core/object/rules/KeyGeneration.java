@@ -3,6 +3,7 @@ package io.craton.hsm.core.object.rules;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeySizes;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
@@ -17,6 +18,7 @@ import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule.Occasion;
 import io.craton.hsm.core.object.rules.KeyPairAttributes.Wanted;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.util.Optional;
 
 /** Templates of C_GenerateKey and C_GenerateKeyPair (PKCS#11 3.2, section 5.18). */
@@ -74,8 +76,8 @@ final class KeyGeneration {
         KeyType type = keyType.get();
         return key(mechanism, publicTemplate, ObjectClass.PUBLIC_KEY, type)
                 .flatMap(publicKey -> key(mechanism, privateTemplate, ObjectClass.PRIVATE_KEY, type)
-                        .flatMap(privateKey ->
-                                wanted(mechanism, type, publicKey).map(wanted -> pair(publicKey, privateKey, wanted))));
+                        .flatMap(privateKey -> wanted(mechanism, type, publicKey, privateKey)
+                                .map(wanted -> pair(publicKey, privateKey, wanted))));
     }
 
     private static Outcome<Attributes> key(
@@ -115,6 +117,15 @@ final class KeyGeneration {
                         privateKey,
                         wanted);
             case Wanted.Ec _ -> new KeyPairAttributes(publicKey, privateKey, wanted);
+            case Wanted.Stateful(StatefulScheme scheme) ->
+                new KeyPairAttributes(
+                        publicKey,
+                        KeyLimits.withOneTimeKeys(
+                                privateKey.toBuilder()
+                                        .putAll(scheme.attributes())
+                                        .build(),
+                                scheme.signatures()),
+                        wanted);
             case Wanted.Octet(ParameterSet set) ->
                 new KeyPairAttributes(publicKey, withParametersOf(publicKey, privateKey, set), wanted);
         };
@@ -128,7 +139,8 @@ final class KeyGeneration {
                 .build();
     }
 
-    private static Outcome<Wanted> wanted(Mechanism mechanism, KeyType keyType, Attributes publicKey) {
+    private static Outcome<Wanted> wanted(
+            Mechanism mechanism, KeyType keyType, Attributes publicKey, Attributes privateKey) {
         return switch (keyType.form()) {
             case RSA -> rsa(mechanism, publicKey);
             case EC -> ec(mechanism, publicKey);
@@ -136,6 +148,7 @@ final class KeyGeneration {
                 ParameterSet.of(keyType, publicKey)
                         .<Outcome<Wanted>>map(set -> Outcome.done(new Wanted.Octet(set)))
                         .orElseGet(() -> Outcome.refused(OctetKeyRules.withoutParameters(keyType)));
+            case STATEFUL -> StatefulKeyRules.wanted(keyType, publicKey, privateKey);
             case SECRET -> throw new IllegalStateException(keyType + " has no key pair");
         };
     }
@@ -171,7 +184,7 @@ final class KeyGeneration {
         return switch (keyType.form()) {
             case RSA -> size % RSA_STEP_BITS == 0;
             case SECRET -> KeySize.isSecretKey(keyType, (int) size);
-            case EC, OCTETS -> throw new IllegalStateException(keyType + " has no size of its own");
+            case EC, OCTETS, STATEFUL -> throw new IllegalStateException(keyType + " has no size of its own");
         };
     }
 

@@ -3,6 +3,7 @@ package io.craton.hsm.core.object.rules;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 
 /**
  * The attributes of both keys of a pair before it is generated. {@link ObjectRules#withFacts} adds the results of the
@@ -23,5 +24,7 @@ public record KeyPairAttributes(Attributes publicKey, Attributes privateKey, Wan
         record Ec(Octets ecParams) implements Wanted {}
 
         record Octet(ParameterSet set) implements Wanted {}
+
+        record Stateful(StatefulScheme scheme) implements Wanted {}
     }
 }

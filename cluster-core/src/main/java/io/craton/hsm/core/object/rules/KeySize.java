@@ -8,7 +8,7 @@ import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ParameterSet;
 import java.util.OptionalInt;
 
-/** The size of a key in the unit PKCS#11 counts its type in: bits for RSA and curves, bytes for the others. */
+/** The size of a key in the unit PKCS#11 counts its type in: bits for RSA and curves, bytes for the others. Stateful keys have none, which is 0. */
 final class KeySize {
     private KeySize() {}
 
@@ -19,6 +19,7 @@ final class KeySize {
                     case RSA -> modulusBits(key);
                     case EC -> curveBits(key);
                     case OCTETS -> setSize(type, key);
+                    case STATEFUL -> OptionalInt.of(0);
                     case SECRET -> number(key, AttributeType.VALUE_LEN);
                 })
                 .orElse(OptionalInt.empty());

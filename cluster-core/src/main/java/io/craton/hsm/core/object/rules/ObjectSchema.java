@@ -23,6 +23,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -114,6 +115,10 @@ final class ObjectSchema {
                                 .with(AttributeType.VALUE, fixed(REQUIRED, FORBIDDEN))
                                 .with(AttributeType.DECAPSULATE, optional(FREE, YES))));
         OF_KEYS.put(ObjectClass.SECRET_KEY, secretKeys());
+        for (KeyType type : List.of(KeyType.HSS, KeyType.XMSS, KeyType.XMSSMT)) {
+            addKey(type, type == KeyType.HSS ? hssPublicKey() : setPublicKey(AttributeType.VERIFY));
+            addKey(type, statefulPrivateKey(type));
+        }
     }
 
     private final ObjectClass objectClass;
@@ -124,6 +129,12 @@ final class ObjectSchema {
         this.objectClass = objectClass;
         this.defaultUsages = EnumSet.noneOf(AttributeType.class);
         Collections.addAll(this.defaultUsages, defaultUsages);
+    }
+
+    private static void addKey(KeyType type, ObjectSchema schema) {
+        Map<KeyType, ObjectSchema> ofClass = new EnumMap<>(OF_KEYS.getOrDefault(schema.objectClass, Map.of()));
+        ofClass.put(type, schema);
+        OF_KEYS.put(schema.objectClass, ofClass);
     }
 
     /** The table for the class and key type; empty where there is no such object, such as a secret key of type RSA. */
@@ -432,6 +443,28 @@ final class ObjectSchema {
 
     private static ObjectSchema setPrivateKey(AttributeType... defaultUsages) {
         return privateKey(defaultUsages).with(AttributeType.PARAMETER_SET, fixed(REQUIRED, FORBIDDEN));
+    }
+
+    /** Section 6.65.2. */
+    private static ObjectSchema hssPublicKey() {
+        return publicKey(AttributeType.VERIFY)
+                .with(byToken(), AttributeType.HSS_LEVELS, AttributeType.HSS_LMS_TYPE, AttributeType.HSS_LMOTS_TYPE)
+                .with(AttributeType.VALUE, fixed(REQUIRED, FORBIDDEN));
+    }
+
+    /** Sections 6.65.3, 6.66.4 and 6.66.5. {@link StatefulKeyRules} has further restrictions. */
+    private static ObjectSchema statefulPrivateKey(KeyType type) {
+        ObjectSchema key = privateKey(AttributeType.SIGN)
+                .with(AttributeType.COPYABLE, optional(TO_FALSE, NO))
+                .with(AttributeType.VALUE, fixed(REQUIRED, FORBIDDEN))
+                .with(AttributeType.HSS_KEYS_REMAINING, byToken());
+        return type == KeyType.HSS
+                ? key.with(
+                        fixed(REQUIRED, REQUIRED),
+                        AttributeType.HSS_LEVELS,
+                        AttributeType.HSS_LMS_TYPES,
+                        AttributeType.HSS_LMOTS_TYPES)
+                : key.with(AttributeType.PARAMETER_SET, fixed(REQUIRED, FORBIDDEN));
     }
 
     /** Sections 6.67.3 and 6.68.3: a seed or a value, or both. */

@@ -2,7 +2,9 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,9 @@ final class PublicHalf {
 
     /** All attributes that a backend computes for the pair. */
     static Attributes factsOf(Attributes privateKey) {
+        if (privateKey.keyType().filter(KeyType::isStateful).isPresent()) {
+            return StatefulPublicKey.of(privateKey).orElseThrow().facts();
+        }
         Attributes.Builder facts = Attributes.builder();
         SHARED.forEach(type -> privateKey.get(type).ifPresent(value -> facts.put(type, value)));
         privateKey

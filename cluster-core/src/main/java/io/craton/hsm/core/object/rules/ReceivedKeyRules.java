@@ -89,7 +89,7 @@ final class ReceivedKeyRules {
             return Outcome.refused(refusal.get());
         }
         Optional<ObjectSchema> schema = ObjectSchema.of(objectClass, keyType);
-        if (schema.isEmpty() || !objectClass.holdsKeyMaterial()) {
+        if (schema.isEmpty() || !objectClass.holdsKeyMaterial() || keyType.isStateful()) {
             return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
         }
         if (!template.keyMaterial().isEmpty()) {

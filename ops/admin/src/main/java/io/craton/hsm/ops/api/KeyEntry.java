@@ -10,6 +10,8 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulPublicKey;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -156,6 +158,12 @@ public record KeyEntry(
                         .orElse(type.name())
                         .replace('_', '-')
                         .replaceFirst("^ED", "Ed");
+            case STATEFUL ->
+                (type == KeyType.HSS ? "HSS " : "")
+                        + StatefulScheme.of(key)
+                                .map(StatefulScheme::name)
+                                .or(() -> StatefulPublicKey.of(key).map(StatefulPublicKey::name))
+                                .orElse(type.name());
             case SECRET ->
                 (type == KeyType.GENERIC_SECRET ? "Secret" : type.name().replace('_', '-'))
                         + key.number(AttributeType.VALUE_LEN)

@@ -66,7 +66,7 @@ enum KeyPurpose {
         return switch (type) {
             case RSA -> EnumSet.of(SIGN, ENCRYPT, WRAP);
             case AES -> EnumSet.of(SIGN, ENCRYPT, WRAP, DERIVE);
-            case EC_EDWARDS, ML_DSA, SLH_DSA -> EnumSet.of(SIGN);
+            case EC_EDWARDS, ML_DSA, SLH_DSA, HSS, XMSS, XMSSMT -> EnumSet.of(SIGN);
             case EC_MONTGOMERY -> EnumSet.of(DERIVE);
             case ML_KEM, CRATON_XWING -> EnumSet.of(ENCAPSULATE);
             default -> EnumSet.of(SIGN, DERIVE);

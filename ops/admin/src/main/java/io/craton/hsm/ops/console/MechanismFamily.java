@@ -11,6 +11,7 @@ public enum MechanismFamily {
     EC("Elliptic curves", "(EC|EDDSA).*"),
     ML_DSA("ML-DSA", ".*ML_DSA.*"),
     SLH_DSA("SLH-DSA", ".*SLH_DSA.*"),
+    STATEFUL("HSS and XMSS", "(HSS|XMSS).*"),
     KEM("ML-KEM and X-Wing", "(ML_KEM|CRATON_XWING).*"),
     AES("AES", "AES_.*"),
     HMAC("HMAC", ".*_HMAC.*|(SHA|GENERIC).*_KEY_GEN"),

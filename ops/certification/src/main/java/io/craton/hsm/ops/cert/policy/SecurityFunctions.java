@@ -100,6 +100,7 @@ final class SecurityFunctions {
             case MAC -> "Message authentication";
             case KEY_WRAPPING, KEY_ENCAPSULATION, HYBRID_KEY_TRANSPORT -> "Key transport";
             case KEY_GENERATION, KEY_PAIR_GENERATION -> "Key generation";
+            case SIGNATURE_VERIFICATION -> "Signature verification";
             case SIGNATURE -> "Digital signatures";
             case ENCRYPTION, AUTHENTICATED_ENCRYPTION -> "Data encryption";
         };
@@ -116,6 +117,7 @@ final class SecurityFunctions {
             case HYBRID_KEY_TRANSPORT -> List.of(new FunctionType("KTS-Encap", 0), new FunctionType("KTS-Wrap", 0));
             case KEY_GENERATION -> List.of(new FunctionType("CKG", 0));
             case KEY_PAIR_GENERATION -> List.of(new FunctionType("AsymKeyPair-KeyGen", 2));
+            case SIGNATURE_VERIFICATION -> List.of(new FunctionType("DigSig-SigVer", 10));
             case SIGNATURE -> List.of(new FunctionType("DigSig-SigGen", 9), new FunctionType("DigSig-SigVer", 10));
             case ENCRYPTION -> List.of(new FunctionType("BC-UnAuth", 7));
         };
