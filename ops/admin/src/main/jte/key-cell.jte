@@ -13,7 +13,9 @@
 @elseif(column == KeyColumn.USAGE)
   ${key.path("usages").isEmpty() ? "–" : Format.joined(key.path("usages"))}
 @elseif(column == KeyColumn.STATE)
-  @template.ui.badge(text = KeyFormat.state(key), tone = KeyFormat.tone(key))
+  @if(key.has("keyType"))
+    @template.ui.badge(text = KeyFormat.state(key), tone = KeyFormat.tone(key))
+  @endif
 @elseif(column == KeyColumn.VALID_UNTIL)
   ${key.path("validUntil").asText("–")}
 @elseif(column == KeyColumn.CREATED)

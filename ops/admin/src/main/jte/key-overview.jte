@@ -11,7 +11,16 @@
     @template.ui.fact(name = "Type", value = key.path("algorithm").asText())
     @template.ui.fact(name = "Usage", value = KeyFormat.usages(key))
   @endif
-  @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(key), tone = KeyFormat.tone(key)) ${KeyFormat.consequence(key)}`)
+  @if(key.has("keyType"))
+    @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(key), tone = KeyFormat.tone(key)) ${KeyFormat.consequence(key)}`)
+  @endif
+  !{JsonNode recorded = details.path("stateRecord");}
+  @if(recorded.has("changedTo"))
+    @template.ui.fact(name = "Last change", content = @`Set to ${recorded.path("changedTo").asText()} by ${recorded.path("changedBy").asText()}, @template.ui.time(frame = frame, at = recorded.path("changedAt").asText()): ${recorded.path("reason").asText()}`)
+  @endif
+  @if(recorded.has("deactivatesAt"))
+    @template.ui.fact(name = "Deactivation", content = @`@template.ui.time(frame = frame, at = recorded.path("deactivatesAt").asText()): ${recorded.path("deactivationReason").asText()}`)
+  @endif
   @template.ui.fact(name = "Validity", value = KeyFormat.validity(key))
   @template.ui.fact(name = "Protection", value = KeyFormat.sentences(details.path("protection")))
   @if(!key.path("id").asText().isEmpty())

@@ -15,6 +15,9 @@
 !{boolean hasPublicPart = details.has("publicKey") || !details.path("certificates").isEmpty();}
 @template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + details.path("token").asText() + ".", actions = @`
   <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
+  @if(loggedIn)
+    @template.key-state(frame = frame, details = details, path = path, selection = selection)
+  @endif
   @if(loggedIn && frame.may(AdminOperation.OBJECT_DESTROY))
     @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = path + "/destroy", loss = details.path("loss").asText(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + selection, fields = Map.of("with", KeyFormat.otherObjects(details)))
   @endif

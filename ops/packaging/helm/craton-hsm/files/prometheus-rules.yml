@@ -122,6 +122,14 @@ groups:
           summary: "A node is drained: {{ $labels.subject }}"
           description: "When the maintenance is done, run 'craton-admin cluster drain NODE --off'."
           runbook: docs/operate/alerts/node-drained.md
+      - alert: CratonClockSkew
+        expr: craton:alert_start_timestamp_seconds:min{id="clock-skew"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of a node is wrong: {{ $labels.subject }}"
+          description: "Check the time synchronisation of the node's machine."
+          runbook: docs/operate/alerts/clock-skew.md
       - alert: CratonDiskSpaceLow
         expr: craton:alert_start_timestamp_seconds:min{id="disk-space-low"}
         for: 5m

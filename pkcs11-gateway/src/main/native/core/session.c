@@ -139,6 +139,7 @@ CK_RV ch_session_find(CK_SESSION_HANDLE handle, struct ch_session **found) {
         return CKR_SESSION_HANDLE_INVALID;
     }
     session->route = atomic_load(&library->gateways.route);
+    (void)ch_call_take_inactive_key(); /* belongs to an earlier function */
     *found = session;
     return CKR_OK;
 }
@@ -183,7 +184,7 @@ CK_RV ch_session_leave(struct ch_session *session, CK_RV rv) {
 }
 
 void ch_session_served(struct ch_session *session, struct ch_service service, CK_RV rv) {
-    session->served = rv == CKR_OK ? service : (struct ch_service){0};
+    session->served = rv == CKR_OK && !ch_call_take_inactive_key() ? service : (struct ch_service){0};
 }
 
 CK_RV ch_session_leave_served(struct ch_session *session, const CK_MECHANISM *mechanism, CK_FLAGS usage, CK_RV rv) {

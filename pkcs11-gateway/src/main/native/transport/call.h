@@ -61,6 +61,9 @@ struct ch_attempt {
     uint64_t probed;
 };
 
+/* Whether a reply to this thread has reported a key that is not active, since the thread last asked. */
+bool ch_call_take_inactive_key(void);
+
 /* Starts the request: the caller encodes its body into call->out. */
 void ch_call_begin(struct ch_call *call, struct ch_library *library, uint16_t type);
 /*

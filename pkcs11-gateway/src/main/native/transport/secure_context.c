@@ -11,6 +11,7 @@
 
 #include "library.h"
 #include "log.h"
+#include "thread_local.h"
 
 /* Minimum interval between checks for changed files. They are checked only when a connection is opened. */
 #define CHECK_EVERY_MS 1000
@@ -42,14 +43,11 @@ struct ch_secure_context {
 #define WAIT_CLOCK CLOCK_MONOTONIC
 #define READ_LOCK(lock, until) pthread_rwlock_clockrdlock(lock, WAIT_CLOCK, until)
 #define WRITE_LOCK(lock, until) pthread_rwlock_clockwrlock(lock, WAIT_CLOCK, until)
-/* Otherwise glibc allocates memory when a thread first uses the variable. */
-#define THREAD_LOCAL _Thread_local __attribute__((tls_model("initial-exec")))
 #else
-/* musl's locks know only the wall clock, and its dlopen rejects the initial-exec model. */
+/* musl's locks know only the wall clock. */
 #define WAIT_CLOCK CLOCK_REALTIME
 #define READ_LOCK(lock, until) pthread_rwlock_timedrdlock(lock, until)
 #define WRITE_LOCK(lock, until) pthread_rwlock_timedwrlock(lock, until)
-#define THREAD_LOCAL _Thread_local
 #endif
 
 static pthread_rwlock_t inside = PTHREAD_RWLOCK_INITIALIZER;
@@ -58,7 +56,7 @@ static atomic_uint waiting_forks;
 /* The thread that holds the write lock during a fork. */
 static _Atomic pthread_t forking;
 /* Whether this thread holds the read lock. */
-static THREAD_LOCAL bool shares;
+static CH_THREAD_LOCAL bool shares;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
 static struct timespec end_of_wait(void) {

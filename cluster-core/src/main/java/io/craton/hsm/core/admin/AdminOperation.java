@@ -393,6 +393,40 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Sign a certificate signing request with a key",
             Trait.APPROVAL),
+    KEY_SUSPEND(
+            "key.suspend",
+            POST,
+            "/api/v1/slots/{slot}/keys/{key}/suspend",
+            MANAGE_OBJECTS,
+            "Suspend a key, so that it can only verify, decrypt and unwrap",
+            Trait.APPROVAL),
+    KEY_ACTIVATE(
+            "key.activate",
+            POST,
+            "/api/v1/slots/{slot}/keys/{key}/activate",
+            MANAGE_OBJECTS,
+            "End the suspension of a key, or activate it before its start date",
+            Trait.APPROVAL),
+    KEY_DEACTIVATE(
+            "key.deactivate",
+            POST,
+            "/api/v1/slots/{slot}/keys/{key}/deactivate",
+            MANAGE_OBJECTS,
+            "Deactivate a key permanently",
+            Trait.APPROVAL),
+    KEY_COMPROMISE(
+            "key.compromise",
+            POST,
+            "/api/v1/slots/{slot}/keys/{key}/compromise",
+            MANAGE_OBJECTS,
+            "Mark a key as compromised",
+            Trait.APPROVAL),
+    KEY_SHOW_STATE(
+            "key.show-state",
+            GET,
+            "/api/v1/slots/{slot}/keys/{key}/state",
+            MANAGE_OBJECTS,
+            "Show the recorded state of a key, without the PIN"),
     USAGE_SHOW("usage.show", GET, "/api/v1/usage", VIEW_STATUS, "Show the busiest keys and applications"),
 
     // Audit log

@@ -29,13 +29,16 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
                         key.number(AttributeType.VENDOR_DEACTIVATION_TIME).orElse(Long.MAX_VALUE)));
     }
 
-    /** Writes the recorded state and the end into the attributes. */
-    Attributes addedTo(Attributes key) {
+    /** Writes the recorded state and the end into the attributes, where they are stricter than the present ones. */
+    public Attributes addedTo(Attributes key) {
         if (equals(UNRESTRICTED)) {
             return key;
         }
-        Attributes.Builder all = key.toBuilder().put(AttributeType.VENDOR_KEY_STATE, recorded.id());
-        return (endMillis == Long.MAX_VALUE ? all : all.put(AttributeType.VENDOR_DEACTIVATION_TIME, endMillis)).build();
+        Attributes.Builder all = key.toBuilder()
+                .put(AttributeType.VENDOR_KEY_STATE, and(of(key)).recorded.id());
+        boolean endsEarlier =
+                endMillis < key.number(AttributeType.VENDOR_DEACTIVATION_TIME).orElse(Long.MAX_VALUE);
+        return (endsEarlier ? all.put(AttributeType.VENDOR_DEACTIVATION_TIME, endMillis) : all).build();
     }
 
     public boolean dependsOnTime() {

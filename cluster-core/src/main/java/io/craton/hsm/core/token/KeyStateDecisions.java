@@ -14,6 +14,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public final class KeyStateDecisions {
      * Idempotent. The result lists the keys that the change covers.
      *
      * <p>Refused: OBJECT_HANDLE_INVALID; KEY_HANDLE_INVALID if the object is not a key; ACTION_PROHIBITED if the change
-     * is not a transition; USER_NOT_LOGGED_IN if the private key that belongs to this object cannot be found.
+     * is not a transition; USER_NOT_LOGGED_IN if the change depends on a private object that cannot be read.
      *
      * @param liftsMillis the time of the suspension that an activation ends, so that a late retry cannot end another
      */
@@ -60,14 +61,16 @@ public final class KeyStateDecisions {
         if (attributes.isPresent() && !isKey(attributes.get())) {
             return Decision.refused(Fault.KEY_HANDLE_INVALID);
         }
-        if (object.get().material().isEmpty() && hasHiddenObjects()) {
+        boolean needsDates =
+                change.to() == KeyState.ACTIVE && states().of(key).last().isEmpty();
+        if ((attributes.isEmpty() && needsDates) || (object.get().material().isEmpty() && hasHiddenObjects())) {
             return Decision.refused(Fault.USER_NOT_LOGGED_IN);
         }
         KeyState before = validity(states(), key, attributes).stateAt(change.atMillis());
         StateChange.Effect effect = before == KeyState.PRE_ACTIVE && change.to() == KeyState.ACTIVE
                 ? StateChange.Effect.EARLY_START
                 : StateChange.Effect.IMMEDIATE;
-        List<ObjectHandle> family = attributes.map(it -> family(key, it)).orElse(List.of(key));
+        List<ObjectHandle> family = attributes.map(it -> family(key, it)).orElseGet(() -> changedWith(key));
         KeyState after =
                 validity(states().with(family, change, effect), key, attributes).stateAt(change.atMillis());
         if ((before != change.to() && !before.mayBecome(change.to()))
@@ -124,6 +127,18 @@ public final class KeyStateDecisions {
                         .map(StoredObject::handle);
         return Stream.of(Stream.of(key), KeyCopies.originals(attributes).stream(), pair)
                 .flatMap(Function.identity())
+                .distinct()
+                .limit(KeyStates.MAX_KEYS_AT_ONCE)
+                .toList();
+    }
+
+    /** Without its attributes, the only known relatives of a key are those that its last change covered. */
+    private List<ObjectHandle> changedWith(ObjectHandle key) {
+        Optional<StateChange> last = states().of(key).last();
+        Stream<ObjectHandle> others = states().records().entrySet().stream()
+                .filter(other -> last.isPresent() && other.getValue().last().equals(last))
+                .map(Map.Entry::getKey);
+        return Stream.concat(Stream.of(key), others)
                 .distinct()
                 .limit(KeyStates.MAX_KEYS_AT_ONCE)
                 .toList();

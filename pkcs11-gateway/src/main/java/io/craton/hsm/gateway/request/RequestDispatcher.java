@@ -98,7 +98,8 @@ public final class RequestDispatcher {
 
     private WireResult execute(Call call, Request request) {
         try {
-            WireResult answer = route(call, request);
+            WireResult routed = route(call, request);
+            WireResult answer = call.rules().keyState().isPresent() ? routed.withInactiveKey() : routed;
             if (answer.code() == Ckr.DEVICE_ERROR && call.remainingNanos() == 0) {
                 deadlinesMissed.increment();
             }

@@ -72,6 +72,13 @@ public record WireResult(
                 : new WireResult(code, flags | ReplyHeader.RULE, stamp, body, denial, receipts);
     }
 
+    /** Marks a success as achieved with a key that is not active. */
+    WireResult withInactiveKey() {
+        return code == Ckr.OK
+                ? new WireResult(code, flags | ReplyHeader.INACTIVE_KEY, stamp, body, rule, receipts)
+                : this;
+    }
+
     WireResult with(Wire.ReceiptUpdate update) {
         return new WireResult(code, flags | ReplyHeader.RECEIPT, stamp, body, rule, update);
     }

@@ -77,6 +77,15 @@ final class KeyStateGate {
         return validity(call, slot, key).map(validity -> validity.stateAt(time.millis()));
     }
 
+    /** The attributes of the object, with the recorded states of its originals. */
+    Outcome<Attributes> attributes(Call call, SlotId slot, EdgeObject object) {
+        Outcome<Attributes> all = Outcome.done(object.attributes());
+        for (ObjectHandle original : object.originals()) {
+            all = all.flatMap(known -> original(call, slot, original).map(validity -> validity.addedTo(known)));
+        }
+        return all;
+    }
+
     /** The attributes to store for a copy. A copy of a session key inherits the originals of that key. */
     Outcome<Attributes> copied(ObjectHandle source, Attributes copy) {
         boolean isTokenKey = !source.isSessionObject()

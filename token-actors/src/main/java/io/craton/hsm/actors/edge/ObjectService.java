@@ -65,7 +65,7 @@ final class ObjectService {
 
     Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
         return access.open(call, session, handle)
-                .map(resolved -> resolved.object().attributes());
+                .flatMap(resolved -> access.states().attributes(call, session.slot(), resolved.object()));
     }
 
     Outcome<List<AttributeAnswer>> attributes(

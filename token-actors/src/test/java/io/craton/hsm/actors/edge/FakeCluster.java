@@ -280,6 +280,12 @@ public final class FakeCluster implements AutoCloseable {
                 .join();
     }
 
+    /** Sets the time of day of these nodes ahead or back, and lets all nodes compare their clocks. */
+    void clockOffset(Duration offset, List<String> names) {
+        names.forEach(name -> clockOffsets.put(name, offset));
+        nodes.values().forEach(node -> node.time().compare().join());
+    }
+
     /** A slot that no other test uses. */
     SlotId freshSlot() {
         return new SlotId(slots.getAndIncrement());
@@ -358,10 +364,5 @@ public final class FakeCluster implements AutoCloseable {
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return shared();
         }
-    }
-
-    /** Sets the time of day of one node ahead or back. */
-    void clockOffset(String name, Duration offset) {
-        clockOffsets.put(name, offset);
     }
 }

@@ -99,6 +99,13 @@ public enum AlertKind {
             NONE,
             "A node is drained",
             "When the maintenance is done, run 'craton-admin cluster drain NODE --off'."),
+    CLOCK_SKEW(
+            "clock-skew",
+            WARNING,
+            NODE,
+            SHORT,
+            "The clock of a node is wrong",
+            "Check the time synchronisation of the node's machine."),
     DISK_SPACE_LOW(
             "disk-space-low",
             WARNING,

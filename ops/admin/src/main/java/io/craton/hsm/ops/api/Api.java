@@ -82,6 +82,7 @@ public final class Api {
                                         configuration.crypto().mechanisms().approvedOnly())
                                 .routes(),
                         new KeyImportResource(node, sessions).routes(),
+                        new KeyStateResource(node).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)
                 .<Route<?, ?>>map(route -> approvals.before(route))

@@ -7,13 +7,12 @@ import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.crypto.encoding.CertificationRequest;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -60,7 +59,10 @@ final class KeyDetailResource {
                         KeyListing.KeySearch.class,
                         KeyListing.KeyList.class,
                         call -> TokenAccess.of(
-                                node, sessions, call, access -> new KeyListing(access, call.request(), now()).list())),
+                                node,
+                                sessions,
+                                call,
+                                access -> new KeyListing(access, call.request(), now(access)).list())),
                 new Route<>(
                         AdminOperation.KEY_SHOW,
                         Route.Nothing.class,
@@ -74,8 +76,8 @@ final class KeyDetailResource {
                         .describedBy(call -> withKey(call, (access, key) -> describe(access, key, call))));
     }
 
-    private KeyEntry.Circumstances now() {
-        return new KeyEntry.Circumstances(LocalDate.now(ZoneOffset.UTC), isApprovedMode);
+    private KeyEntry.Circumstances now(TokenAccess access) {
+        return KeyEntry.Circumstances.of(access.admin(), isApprovedMode);
     }
 
     private <R> RouteResult<R> withKey(ApiCall<?> call, BiFunction<TokenAccess, ObjectSummary, RouteResult<R>> next) {
@@ -94,7 +96,7 @@ final class KeyDetailResource {
                 .then(group -> KeyDetails.of(
                         access,
                         group,
-                        now(),
+                        now(access),
                         permitted(access.slot(), group.main().attributes())));
     }
 
@@ -119,6 +121,11 @@ final class KeyDetailResource {
     }
 
     private static RouteResult<Csr> sign(TokenAccess access, ObjectSummary key, CsrRequest request) {
+        KeyState state = KeyEntry.Circumstances.of(access.admin(), false).stateOf(key.attributes());
+        if (state != KeyState.ACTIVE) {
+            return RouteResult.refused(
+                    ProblemKind.REFUSED, "This key is " + state.word() + ". Only an active key can sign.");
+        }
         return unsigned(key, request).then(unsigned -> {
             OperationSpec use = new OperationSpec(unsigned.mechanism(), MechanismParameters.None.NONE, key.object());
             return access.ask(session -> new HsmRequest.Sign(session, use, Input.of(unsigned.toBeSigned())))

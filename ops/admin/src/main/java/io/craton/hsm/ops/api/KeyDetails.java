@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.tls.PemText;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Everything about one key except its secret.
  *
  * @param token the label of its token
+ * @param stateRecord absent if the cluster level is too low for states
  * @param objects the main object first, each with all its public attributes
  * @param protection sentences on whether the key can leave the token, and on its origin
  * @param publicKey PEM; absent if there is none
@@ -37,6 +39,7 @@ public record KeyDetails(
         int slot,
         String token,
         KeyEntry key,
+        @Nullable KeyStateView stateRecord,
         List<ObjectView> objects,
         List<String> protection,
         @Nullable String publicKey,
@@ -54,6 +57,22 @@ public record KeyDetails(
 
     static RouteResult<KeyDetails> of(
             TokenAccess access, KeyGroup group, KeyEntry.Circumstances now, Optional<List<String>> permitted) {
+        ObjectHandle main = group.main().object();
+        RouteResult<Optional<KeyStateView>> state = now.hasStates() && !main.isBuiltIn() && !main.isSessionObject()
+                ? RouteResult.of(
+                        access.admin().keyStates().status(access.slot(), main, access.deadlineNanos()),
+                        status -> Optional.of(
+                                KeyStateView.of(main, status, now.time().toEpochMilli())))
+                : RouteResult.of(Optional.empty());
+        return state.then(record -> of(access, group, now, permitted, record));
+    }
+
+    private static RouteResult<KeyDetails> of(
+            TokenAccess access,
+            KeyGroup group,
+            KeyEntry.Circumstances now,
+            Optional<List<String>> permitted,
+            Optional<KeyStateView> state) {
         return access.token()
                 .then(token -> access.statistics(group.handles(), true).then(statistics -> {
                     KeyEntry key = KeyEntry.of(group, statistics, now);
@@ -67,6 +86,7 @@ public record KeyDetails(
                             access.slot().value(),
                             token.view().label(),
                             key,
+                            state.orElse(null),
                             group.objects().stream()
                                     .map(object -> ObjectView.whole(object.object(), object.attributes()))
                                     .toList(),

@@ -1,9 +1,13 @@
 package io.craton.hsm.ops.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
@@ -21,8 +25,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * @param id hexadecimal
  * @param algorithm for example {@code RSA 3072}; empty for an object that is not a key
  * @param usages what any of its objects may be used for
- * @param state {@code active}, {@code not-yet-valid}, {@code expired}, {@code no-usage} or {@code not-approved}; the
- *     token does not enforce the dates behind the second and third
+ * @param state the SP 800-57 state, such as {@code pre-active}; empty for an object that is not a key
+ * @param unusable another reason why the key cannot be used: {@code no-usage} or {@code not-approved}
  * @param uses the number of successful operations with any of its objects
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -52,6 +55,7 @@ public record KeyEntry(
         String algorithm,
         List<String> usages,
         String state,
+        @Nullable String unusable,
         @Nullable String validFrom,
         @Nullable String validUntil,
         int certificates,
@@ -61,10 +65,29 @@ public record KeyEntry(
         @Nullable String lastUsedBy,
         long uses) {
 
-    static final List<String> STATES = List.of("active", "not-yet-valid", "expired", "no-usage", "not-approved");
+    /** The values that a list can be filtered by: those of {@code state} and of {@code unusable}. */
+    static final List<String> STATES =
+            List.of("pre-active", "active", "suspended", "deactivated", "compromised", "no-usage", "not-approved");
 
-    /** What the state of a key depends on. */
-    record Circumstances(LocalDate today, boolean isApprovedMode) {}
+    /**
+     * What the state of a key depends on.
+     *
+     * @param time the cluster time
+     * @param hasStates whether the cluster level enforces states and dates
+     */
+    record Circumstances(Instant time, boolean hasStates, boolean isApprovedMode) {
+        static Circumstances of(AdminService admin, boolean isApprovedMode) {
+            return new Circumstances(admin.time().instant(), admin.keyStates().isAvailable(), isApprovedMode);
+        }
+
+        LocalDate today() {
+            return LocalDate.ofInstant(time, ZoneOffset.UTC);
+        }
+
+        KeyState stateOf(Attributes key) {
+            return hasStates ? KeyValidity.of(key).stateAt(time.toEpochMilli()) : KeyState.ACTIVE;
+        }
+    }
 
     static KeyEntry of(KeyGroup group, Map<ObjectHandle, KeyStatistics> statistics, Circumstances now) {
         Attributes main = group.main().attributes();
@@ -88,9 +111,14 @@ public record KeyEntry(
                 main.keyType().map(ObjectView::word).orElse(null),
                 main.keyType().map(type -> algorithm(type, main)).orElse(""),
                 usages,
-                state(main, now),
-                date(main, AttributeType.START_DATE).map(LocalDate::toString).orElse(null),
-                date(main, AttributeType.END_DATE).map(LocalDate::toString).orElse(null),
+                isKey(main) ? now.stateOf(main).word() : "",
+                unusable(main, now).orElse(null),
+                KeyDates.date(main, AttributeType.START_DATE)
+                        .map(LocalDate::toString)
+                        .orElse(null),
+                KeyDates.date(main, AttributeType.END_DATE)
+                        .map(LocalDate::toString)
+                        .orElse(null),
                 group.all(ObjectClass.CERTIFICATE).size(),
                 created.map(KeyEntry::time).orElse(null),
                 created.map(it -> it.user().name()).orElse(null),
@@ -112,35 +140,19 @@ public record KeyEntry(
         return Instant.ofEpochSecond(it.atMillis() / 1_000).toString();
     }
 
-    private static String state(Attributes key, Circumstances now) {
+    private static Optional<String> unusable(Attributes key, Circumstances now) {
         Optional<ObjectClass> objectClass = key.objectClass();
         if (now.isApprovedMode()
                 && objectClass.filter(ObjectClass::holdsKeyMaterial).isPresent()
                 && !key.flag(AttributeType.VENDOR_FIPS_APPROVED)) {
-            return "not-approved";
+            return Optional.of("not-approved");
         }
-        if (objectClass.filter(ObjectClass::isKey).isPresent()
-                && KeyPurpose.USAGES.stream().noneMatch(key::flag)) {
-            return "no-usage";
-        }
-        if (date(key, AttributeType.END_DATE).filter(now.today()::isAfter).isPresent()) {
-            return "expired";
-        }
-        return date(key, AttributeType.START_DATE).filter(now.today()::isBefore).isPresent()
-                ? "not-yet-valid"
-                : "active";
+        return Optional.of("no-usage")
+                .filter(_ -> isKey(key) && KeyPurpose.USAGES.stream().noneMatch(key::flag));
     }
 
-    private static Optional<LocalDate> date(Attributes key, AttributeType type) {
-        try {
-            return key.bytes(type)
-                    .filter(date -> !date.isEmpty())
-                    .map(date -> LocalDate.parse(
-                            new String(date.toByteArray(), StandardCharsets.US_ASCII),
-                            DateTimeFormatter.BASIC_ISO_DATE));
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
+    private static boolean isKey(Attributes object) {
+        return object.objectClass().filter(ObjectClass::isKey).isPresent();
     }
 
     static String algorithm(KeyType type, Attributes key) {

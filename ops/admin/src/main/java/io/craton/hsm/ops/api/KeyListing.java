@@ -177,7 +177,9 @@ final class KeyListing {
         return (request.kind() == null || request.kind().equals(key.kind()))
                 && (request.keyType() == null || request.keyType().equals(key.keyType()))
                 && (request.usage() == null || key.usages().contains(request.usage()))
-                && (request.state() == null || request.state().equals(key.state()))
+                && (request.state() == null
+                        || request.state().equals(key.state())
+                        || request.state().equals(key.unusable()))
                 && (request.unusedDays() == null || isUnused(key, request.unusedDays()));
     }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.audit.Printable;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.ops.api.ChangeSummary;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Puts the API's facts about keys into words for the templates. */
@@ -73,33 +75,47 @@ public final class KeyFormat {
     }
 
     public static String state(JsonNode key) {
-        return capitalised(Format.words(key.path("state").asText()));
+        String state = shownState(key);
+        return state.equals("pre-active") ? "Pre-active" : capitalised(Format.words(state));
+    }
+
+    /** An active key shows another reason why it cannot be used, if there is one. */
+    private static String shownState(JsonNode key) {
+        String state = key.path("state").asText();
+        return state.equals("active") ? key.path("unusable").asText(state) : state;
     }
 
     public static String tone(JsonNode key) {
-        return switch (key.path("state").asText()) {
-            case "active" -> "good";
-            case "not-approved" -> "bad";
+        return switch (shownState(key)) {
+            case "active", "" -> "good";
+            case "compromised", "not-approved" -> "bad";
             default -> "warn";
         };
     }
 
     /** What a state means for applications; empty if it needs no explanation. */
     public static String consequence(JsonNode key) {
-        return switch (key.path("state").asText()) {
-            case "expired", "not-yet-valid" -> key.has("keyType") ? "Applications can still use it." : "";
+        return switch (shownState(key)) {
+            case "pre-active" -> "It cannot be used before its start date.";
+            case "suspended" -> "It can only verify, decrypt and unwrap until it is activated.";
+            case "deactivated", "compromised" -> "It can only verify, decrypt and unwrap.";
             case "no-usage" -> "All its usages are switched off.";
             case "not-approved" -> "Created outside approved mode, so this node refuses to use it.";
             default -> "";
         };
     }
 
+    /** Whether an operator can give the key this state. */
+    public static boolean mayBecome(JsonNode details, KeyState next) {
+        String state = details.at("/key/state").asText();
+        return details.has("stateRecord")
+                && Stream.of(KeyState.values()).anyMatch(from -> from.word().equals(state) && from.mayBecome(next));
+    }
+
     public static String validity(JsonNode key) {
         String from = key.has("validFrom") ? "from " + key.path("validFrom").asText() + " " : "";
         String until = key.has("validUntil") ? "until " + key.path("validUntil").asText() : "";
-        return from.isEmpty() && until.isEmpty()
-                ? "No dates set"
-                : capitalised((from + until).strip()) + ". The HSM does not enforce these dates.";
+        return from.isEmpty() && until.isEmpty() ? "No dates set" : capitalised((from + until).strip()) + " (UTC)";
     }
 
     public static String sentences(JsonNode sentences) {

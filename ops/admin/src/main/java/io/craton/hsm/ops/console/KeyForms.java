@@ -39,6 +39,16 @@ final class KeyForms implements Area {
             KEY + "?view=certificates",
             "Certificate destroyed.");
 
+    private static final List<Change> STATES = List.of(
+            Change.of(KEY + "/suspend", AdminOperation.KEY_SUSPEND, KEY, "Key suspended.")
+                    .with("reason"),
+            Change.of(KEY + "/activate", AdminOperation.KEY_ACTIVATE, KEY, "Key activated.")
+                    .with("reason"),
+            Change.of(KEY + "/deactivate", AdminOperation.KEY_DEACTIVATE, KEY, "Key deactivated.")
+                    .with("reason"),
+            Change.of(KEY + "/compromise", AdminOperation.KEY_COMPROMISE, KEY, "Key marked as compromised.")
+                    .with("reason"));
+
     private final RouteCaller api;
     private final PageWriter writer;
 
@@ -60,6 +70,7 @@ final class KeyForms implements Area {
         inToken(routes, ADD_CERTIFICATE, (request, path) -> ADD_CERTIFICATE.make(api, request, path));
         inToken(routes, REMOVE_CERTIFICATE, (request, path) -> REMOVE_CERTIFICATE.make(api, request, path));
         inToken(routes, CSR, this::csr);
+        STATES.forEach(change -> inToken(routes, change, (request, path) -> change.make(api, request, path)));
         inToken(routes, DESTROY, this::destroy);
     }
 

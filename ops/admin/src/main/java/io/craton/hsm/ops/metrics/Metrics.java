@@ -13,6 +13,7 @@ public final class Metrics {
             ClusterMetrics.SLOT,
             NodeMetrics.NODE,
             AlertMetrics.DISK,
+            ClockMetrics.CLOCK,
             NodeMetrics.CRYPTO,
             NodeMetrics.GATEWAY,
             UsageMetrics.APPLICATION,

@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.metrics;
 
 import io.craton.hsm.actors.access.ApplicationCounts;
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.ClusterView;
 import io.craton.hsm.ops.api.NodeAccess;
@@ -52,6 +54,10 @@ public final class Snapshot {
 
     NodeDescription self() {
         return self;
+    }
+
+    Optional<ClusterTime> clusterTime() {
+        return readings.node().admin().map(AdminService::time);
     }
 
     List<SignInCount> signIns() {

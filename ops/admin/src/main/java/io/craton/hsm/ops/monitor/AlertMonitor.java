@@ -154,6 +154,13 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(pins.findings());
         space.flatMap(disk::check).ifPresent(found::add);
         found.addAll(expiry.check(now));
+        node.admin()
+                .flatMap(admin -> ClockCheck.of(
+                        self,
+                        admin.time(),
+                        Instant.now(),
+                        cluster.failureTolerance().quorum()))
+                .ifPresent(found::add);
         found.addAll(rejections.check(rejectedCalls.get(), nanos));
         node.audit()
                 .problems()

@@ -55,6 +55,7 @@ public final class KeyFixture implements AutoCloseable {
                     new KeyResource(fixture, fixture.sessions).routes(),
                     new KeyDetailResource(fixture, fixture.sessions, false).routes(),
                     new KeyImportResource(fixture, fixture.sessions).routes(),
+                    new KeyStateResource(fixture).routes(),
                     new UsageResource(fixture).routes())
             .flatMap(List::stream)
             .toList();
@@ -83,6 +84,7 @@ public final class KeyFixture implements AutoCloseable {
         operation
                 .variables()
                 .forEach(name -> path.put(name, name.equals(AdminOperation.TOKEN_SESSION) ? session : key));
+        path.replace("slot", "0");
         return operation.method().hasBody()
                 ? api.ask(caller, operation, path, Map.of(), json(fields))
                 : api.ask(caller, operation, path, fields, new byte[0]);

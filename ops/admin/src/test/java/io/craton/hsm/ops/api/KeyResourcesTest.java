@@ -124,7 +124,7 @@ class KeyResourcesTest {
     }
 
     @Test
-    void reportsAnExpiredKeyThatStillSigns() {
+    void reportsAKeyAsDeactivatedAfterItsEndDate() {
         String key = keys.generate("ec", "old");
         Attributes expired = Attributes.builder()
                 .put(AttributeType.END_DATE, Octets.wrap("20200131".getBytes(StandardCharsets.US_ASCII)))
@@ -136,10 +136,10 @@ class KeyResourcesTest {
                         session, new ObjectHandle(Long.parseLong(key)), Template.of(expired)));
         keys.sign("web", key, Mechanism.ECDSA, 1);
 
-        JsonNode entry = keys.list(Map.of("state", "expired")).at("/keys/0");
+        JsonNode entry = keys.list(Map.of("state", "deactivated")).at("/keys/0");
 
         assertThat(entry.path("validUntil").asText()).isEqualTo("2020-01-31");
-        assertThat(entry.path("uses").asLong()).isEqualTo(1);
+        assertThat(entry.path("uses").asLong()).isZero();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.lifecycle.KeyState;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -154,13 +155,21 @@ public final class Recorder {
         return entry(call, act, outcome instanceof Outcome.Refused<?>(Fault fault) ? fault.name() : AuditEntry.SUCCESS);
     }
 
+    /** The use of a key that is not active is not an approved service. */
+    private static Act withKeyState(Call call, Act act) {
+        Optional<KeyState> state = call.rules().keyState();
+        return state.isEmpty()
+                ? act
+                : act.with(List.of(Act.detail("key_state", state.get().word()))).asApproved(false);
+    }
+
     private AuditEntry entry(Call call, Act act, String result) {
         return new AuditEntry(
                 clock.instant(),
                 OperatorTrail.present()
                         .orElseGet(() -> new Actor.Application(
                                 call.application(), call.names().caller())),
-                names.add(call, act),
+                names.add(call, withKeyState(call, act)),
                 result,
                 Long.toString(call.sequence()));
     }

@@ -25,6 +25,11 @@ import picocli.CommandLine.Option;
             KeyCommands.Csr.class,
             ObjectCommands.Generate.class,
             KeyImportCommand.class,
+            KeyStateCommands.Show.class,
+            KeyStateCommands.Suspend.class,
+            KeyStateCommands.Activate.class,
+            KeyStateCommands.Deactivate.class,
+            KeyStateCommands.Compromise.class,
             KeyCommands.Destroy.class,
             KeyUsageCommand.class,
             KeyCommands.Busiest.class
@@ -64,7 +69,7 @@ final class KeyCommands {
         @Option(
                 names = "--state",
                 paramLabel = "STATE",
-                description = "active, not-yet-valid, expired, no-usage or not-approved.")
+                description = "pre-active, active, suspended, deactivated, compromised, no-usage or not-approved.")
         private @Nullable String state;
 
         @Option(

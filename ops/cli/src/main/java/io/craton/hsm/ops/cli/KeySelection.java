@@ -6,6 +6,7 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -30,6 +31,11 @@ final class KeySelection {
         if (handle != null && !handle.matches("\\d{1,20}")) {
             throw new CliException(ExitCode.USAGE, "--handle must be a number");
         }
+    }
+
+    /** The handle, if the command line gives it. */
+    Optional<String> givenHandle() {
+        return Optional.ofNullable(handle);
     }
 
     JsonNode details(AdminClient client, String session) throws CliException {

@@ -16,10 +16,19 @@ final class KeyText {
         TextTable table =
                 new TextTable("HANDLE", "LABEL", "KIND", "ALGORITHM", "USAGE", "STATE", "USES", "LAST USED", "BY");
         for (JsonNode key : keys) {
-            table.row(texts(
-                    key, "key", "label", "kind", "algorithm", "usages", "state", "uses", "lastUsedAt", "lastUsedBy"));
+            table.row(Stream.of(
+                            texts(key, "key", "label", "kind", "algorithm", "usages"),
+                            new String[] {state(key)},
+                            texts(key, "uses", "lastUsedAt", "lastUsedBy"))
+                    .flatMap(Stream::of)
+                    .toArray(String[]::new));
         }
         return table.toString();
+    }
+
+    private static String state(JsonNode key) {
+        return key.path("state").asText()
+                + (key.has("unusable") ? ", " + key.path("unusable").asText() : "");
     }
 
     private static String[] texts(JsonNode row, String... fields) {
@@ -69,12 +78,13 @@ final class KeyText {
                                         + it.path("object").asText()))
                 .row("Usage", ClusterText.joined(key.path("usages")))
                 .row("Protection", joined(details.path("protection"), " ", JsonNode::asText))
-                .row("State", key.path("state").asText())
+                .row("State", KeyStateCommands.describe(state(key), details.path("stateRecord")))
                 .row(
                         "Validity",
                         key.has("validFrom") || key.has("validUntil")
                                 ? key.path("validFrom").asText("any time") + " to "
-                                        + key.path("validUntil").asText("any time") + " (not enforced)"
+                                        + key.path("validUntil").asText("any time")
+                                        + (details.has("stateRecord") ? "" : " (enforced after 'cluster upgrade')")
                                 : "no dates set")
                 .row("Created", event(key, "created", "not recorded"))
                 .row("Last used", event(key, "lastUsed", "no use recorded"))

@@ -34,6 +34,10 @@ class TokenLogin extends TokenOption {
         return true;
     }
 
+    final boolean hasPinFile() {
+        return pinFile != null;
+    }
+
     /** Opens a session, runs the action and closes the session. */
     int within(AdminClient client, Work work) throws CliException {
         String session = open(client);

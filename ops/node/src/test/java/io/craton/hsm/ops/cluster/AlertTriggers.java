@@ -31,6 +31,7 @@ final class AlertTriggers {
     /** The words of {@code fault_shim.c}. */
     private static final int WRITES_FAIL = 1;
 
+    private static final int CLOCK_NANOS = 2;
     private static final int FREE_MEGABYTES = 3;
     private static final int SYNC_MILLIS = 4;
 
@@ -98,6 +99,8 @@ final class AlertTriggers {
                 yield new Caused(victim, this::restartVictim);
             }
             case AUDIT_LOG_PROBLEM, NODE_NOT_SERVING -> new Caused(victim, breakAuditLog());
+            case CLOCK_SKEW ->
+                new Caused(victim, set(CLOCK_NANOS, Duration.ofMinutes(1).toNanos()));
             case DISK_SPACE_LOW -> new Caused(victim, set(FREE_MEGABYTES, 99));
             case DISK_ALMOST_FULL -> new Caused(victim, set(FREE_MEGABYTES, 19));
             case CERTIFICATE_EXPIRING -> new Caused(" on " + victim, addAuthorityWithDaysLeft(5));
