@@ -9,11 +9,6 @@
 !{JsonNode nodes = cluster.path("nodes");}
 @template.layout(frame = frame, lead = Format.sentence(cluster.path("failureTolerance").path("words").asText()), actions = @`
 @template.ui.menu(label = "Actions", about = "for the cluster", content = @`
-  @if(frame.may(AdminOperation.BACKUP_CREATE))
-    @template.ui.dialog(frame = frame, label = "Create a backup", action = "/nodes/backup", cli = "craton-admin backup create", content = @`
-      <p>Writes a backup of the cluster to a file on ${frame.node()}. Copy the file to another machine afterwards.</p>
-    `)
-  @endif
   @if(frame.may(AdminOperation.NODE_ADD))
     @template.ui.dialog(frame = frame, label = "Add a node", submit = "Add", action = "/nodes/add", content = @`
       <p>The node must already be running. It receives a copy of all tokens.</p>

@@ -162,6 +162,14 @@ groups:
           summary: "A backup is overdue: {{ $labels.subject }}"
           description: "Run 'craton-admin backup create', and copy the file off the node."
           runbook: docs/operate/alerts/backup-overdue.md
+      - alert: CratonBackupFailed
+        expr: craton:alert_start_timestamp_seconds:min{id="backup-failed"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A scheduled backup has failed: {{ $labels.subject }}"
+          description: "Check the backup directory or bucket, and the credentials. The cluster retries by itself."
+          runbook: docs/operate/alerts/backup-failed.md
       - alert: CratonCallsRejected
         expr: craton:alert_start_timestamp_seconds:min{id="calls-rejected"}
         for: 5m

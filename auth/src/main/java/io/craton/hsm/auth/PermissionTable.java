@@ -25,6 +25,7 @@ public final class PermissionTable {
             Map.entry(Permission.VIEW_STATUS, EVERYBODY),
             Map.entry(Permission.OPERATE_NODES, EnumSet.of(OPERATOR, CLUSTER_ADMIN)),
             Map.entry(Permission.MAKE_BACKUP, EnumSet.of(OPERATOR, CLUSTER_ADMIN)),
+            Map.entry(Permission.EXPIRE_BACKUPS, EnumSet.of(CLUSTER_ADMIN)),
             Map.entry(Permission.CHANGE_CLUSTER_KEY, EnumSet.of(SECURITY_OFFICER)),
             Map.entry(Permission.MANAGE_TOKENS, EnumSet.of(SECURITY_OFFICER)),
             Map.entry(Permission.MANAGE_APPLICATIONS, EnumSet.of(SECURITY_OFFICER)),

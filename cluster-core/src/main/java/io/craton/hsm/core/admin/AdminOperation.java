@@ -7,6 +7,7 @@ import static io.craton.hsm.core.admin.HttpMethod.PUT;
 import static io.craton.hsm.core.admin.Permission.APPROVE_REQUESTS;
 import static io.craton.hsm.core.admin.Permission.CHANGE_CLUSTER_KEY;
 import static io.craton.hsm.core.admin.Permission.CHANGE_MEMBERSHIP;
+import static io.craton.hsm.core.admin.Permission.EXPIRE_BACKUPS;
 import static io.craton.hsm.core.admin.Permission.MAKE_BACKUP;
 import static io.craton.hsm.core.admin.Permission.MANAGE_APPLICATIONS;
 import static io.craton.hsm.core.admin.Permission.MANAGE_OBJECTS;
@@ -150,8 +151,19 @@ public enum AdminOperation {
             POST,
             "/api/v1/backups",
             MAKE_BACKUP,
-            "Write a backup of the cluster to a file on this node",
+            "Write a backup of the cluster to this node's backup directory or bucket",
             Trait.APPROVAL),
+    BACKUP_LIST("backup.list", GET, "/api/v1/backups", VIEW_STATUS, "List the backups and show their schedule"),
+    BACKUP_DOWNLOAD(
+            "backup.download", POST, "/api/v1/backups/{backup}/download", MAKE_BACKUP, "Read a part of a backup"),
+    BACKUP_VERIFY(
+            "backup.verify",
+            POST,
+            "/api/v1/backups/{backup}/verify",
+            MAKE_BACKUP,
+            "Decrypt a backup and check its contents"),
+    BACKUP_EXPIRE(
+            "backup.expire", POST, "/api/v1/backups/expire", EXPIRE_BACKUPS, "Delete old backups", Trait.APPROVAL),
     CONFIGURATION_SHOW(
             "configuration.show", GET, "/api/v1/configuration", VIEW_STATUS, "Show the configuration of this node"),
     DIAGNOSTICS_COLLECT(

@@ -4,7 +4,8 @@ package io.craton.hsm.core.admin;
 public enum Permission {
     VIEW_STATUS("see nodes, groups, slots, sessions and metrics"),
     OPERATE_NODES("drain a node, move leadership, close sessions, run self-tests, collect diagnostics"),
-    MAKE_BACKUP("make a backup"),
+    MAKE_BACKUP("make, download and verify backups"),
+    EXPIRE_BACKUPS("delete old backups"),
     CHANGE_CLUSTER_KEY("replace the cluster key"),
     MANAGE_APPLICATIONS("create, change and revoke applications, grant them keys"),
     MANAGE_TOKENS("create, rename, initialise and delete tokens, set and unlock their PINs"),

@@ -3,6 +3,7 @@ package io.craton.hsm.ops;
 import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.node.DisasterRecovery;
+import io.craton.hsm.ops.node.FetchedBackup;
 import io.craton.hsm.ops.node.NodeStartException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -24,13 +25,32 @@ final class RestoreCommand extends ConfiguredCommand {
             description = "Verify the backup, list its contents and exit. The node can keep running.")
     private boolean check;
 
+    @Option(
+            names = "--stored",
+            description =
+                    "Fetch the backup from the directory or bucket in the configuration. BACKUP is then the name of"
+                            + " a backup, or the name of the old cluster for its newest backup.")
+    private boolean stored;
+
     @Parameters(paramLabel = "BACKUP", description = "A file created by craton-admin backup create.")
     private Path backup = Path.of("");
 
     @Override
     void run(NodeConfiguration configuration) throws NodeStartException {
+        if (!stored) {
+            run(configuration, backup);
+            return;
+        }
+        try (FetchedBackup fetched = FetchedBackup.of(configuration, backup.toString())) {
+            print("Fetched " + fetched.file().getFileName() + "."
+                    + (fetched.older().isEmpty() ? "" : " Older backups: " + String.join(", ", fetched.older()) + "."));
+            run(configuration, fetched.file());
+        }
+    }
+
+    private void run(NodeConfiguration configuration, Path file) throws NodeStartException {
         DisasterRecovery recovery = new DisasterRecovery(configuration);
-        Manifest manifest = check ? recovery.verify(backup) : recovery.restore(backup);
+        Manifest manifest = check ? recovery.verify(file) : recovery.restore(file);
         print("Backup of " + manifest.cluster() + ", created on " + manifest.node() + " at " + manifest.created()
                 + " by version " + manifest.version() + ": all files are intact.");
         manifest.groups().forEach(it -> print(it.name() + ": up to entry " + it.index() + " of term " + it.term()));

@@ -134,6 +134,13 @@ public enum AlertKind {
             NONE,
             "A backup is overdue",
             "Run 'craton-admin backup create', and copy the file off the node."),
+    BACKUP_FAILED(
+            "backup-failed",
+            WARNING,
+            CLUSTER,
+            NONE,
+            "A scheduled backup has failed",
+            "Check the backup directory or bucket, and the credentials. The cluster retries by itself."),
     CALLS_REJECTED(
             "calls-rejected",
             WARNING,

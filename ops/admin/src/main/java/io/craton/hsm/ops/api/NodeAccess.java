@@ -9,8 +9,7 @@ import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
-import io.craton.hsm.ops.backup.BackupException;
-import io.craton.hsm.ops.backup.Backups;
+import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -40,8 +39,10 @@ public interface NodeAccess {
         return Optional.empty();
     }
 
-    /** Creates a backup of this node's replicas. Blocks. */
-    Backups.Backup makeBackup() throws BackupException;
+    /** The cluster backups and their schedule. A running node always has them, even while it rejoins. */
+    default Optional<BackupScheduler> backups() {
+        return Optional.empty();
+    }
 
     /** Runs this node's known-answer tests again; {@link #self} then has the results. May block for seconds. */
     void repeatSelfTests();

@@ -67,6 +67,9 @@ public record Route<Q extends Record, R>(
     /** Marks a response whose fields are written to the audit log. It must not contain secrets. */
     public interface ResultOnRecord {}
 
+    /** Marks a response that is secret or large. It is never kept for an idempotency key. */
+    public interface NotCached {}
+
     /** An empty response. */
     public record Done() {
         public static final Done DONE = new Done();

@@ -10,6 +10,7 @@ final class Areas {
         Routes routes = new Routes(api);
         dashboard.addTo(routes);
         new ClusterPages(api, writer).addTo(routes);
+        new BackupPages(api, writer).addTo(routes);
         new MechanismPages(api, writer).addTo(routes);
 
         // Keys and who uses them

@@ -30,7 +30,6 @@ final class ClusterPages implements Area {
                 "/self-tests",
                 "The self-tests of this node have run again."));
         routes.change(Change.of("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE, "/nodes", "Cluster upgraded."));
-        routes.form("/nodes/backup", (request, _) -> backup(request));
         routes.change(Change.of("/nodes/{node}/drain", AdminOperation.NODE_DRAIN, "/nodes", "Drain setting changed.")
                 .with(List.of("draining"), List.of("draining")));
         routes.change(Change.of(
@@ -59,16 +58,6 @@ final class ClusterPages implements Area {
                 get(request, AdminOperation.CLUSTER_SHOW),
                 frame,
                 value -> writer.page("node-certificates.jte", frame, Map.of("cluster", value)));
-    }
-
-    private FormResult backup(SignedInRequest request) {
-        Reply reply =
-                api.ask(request.caller(), AdminOperation.BACKUP_CREATE, Map.of(), Map.of(), Change.json(Map.of()));
-        String done = reply.answer()
-                .map(backup -> "Backup written to " + backup.path("file").asText() + " on "
-                        + backup.path("node").asText() + ".")
-                .orElse("");
-        return FormResult.of(reply, done, "/nodes");
     }
 
     /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */

@@ -54,6 +54,8 @@ public record Frame(
 
         NODES("Cluster", "/nodes", "Nodes", 'n', AdminOperation.CLUSTER_SHOW),
 
+        BACKUPS("Cluster", "/backups", "Backups", 'b', AdminOperation.BACKUP_LIST),
+
         MECHANISMS("Cluster", "/mechanisms", "Mechanisms", 'm', AdminOperation.MECHANISM_LIST),
 
         SELF_TESTS("Cluster", "/self-tests", "Self-tests", 'e', AdminOperation.SELF_TEST_LIST);

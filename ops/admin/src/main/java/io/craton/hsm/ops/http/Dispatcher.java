@@ -134,7 +134,9 @@ final class Dispatcher {
     /** Executes a change at most once per idempotency key. */
     private <Q extends Record, R> ApiResponse once(
             Route<Q, R> route, ApiRequest request, String id, Operator operator) {
-        if (request.idempotencyKey().isEmpty() || !route.method().changes()) {
+        if (request.idempotencyKey().isEmpty()
+                || !route.method().changes()
+                || Route.NotCached.class.isAssignableFrom(route.response())) {
             return logged(route, id, operator, handle(route, request, id, Optional.of(operator)));
         }
         String key = request.idempotencyKey().get();

@@ -44,9 +44,16 @@ final class AlertMetrics {
             .with(text("action", "Recommended action.", it -> it.kind().action()));
 
     static final MetricGroup<?> BACKUP = group(
-                    "backup", "Backups", "The backups of the whole cluster.", AlertMetrics::evaluation)
+                    "backup",
+                    "Backups",
+                    "The backups of the whole cluster.",
+                    (Snapshot snapshot) -> List.of(Instance.of(snapshot)))
+            .with(gauge(
+                    "failures",
+                    "Failed attempts at a scheduled backup since the last successful one.",
+                    it -> it.backupRuns().failures()))
             .with(
-                    Evaluation::lastBackup,
+                    it -> it.alerts().lastBackup(),
                     longGauge(
                             "last_timestamp_seconds",
                             Unit.TIMESTAMP,

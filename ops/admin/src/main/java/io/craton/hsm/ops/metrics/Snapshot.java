@@ -10,6 +10,8 @@ import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.ClusterView;
 import io.craton.hsm.ops.api.NodeAccess;
+import io.craton.hsm.ops.backup.BackupRuns;
+import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.operators.SignInCount;
 import java.time.Instant;
 import java.util.HashMap;
@@ -50,6 +52,10 @@ public final class Snapshot {
 
     AlertBoard.Evaluation alerts() {
         return alerts;
+    }
+
+    BackupRuns backupRuns() {
+        return readings.node().backups().map(BackupScheduler::latest).orElse(BackupRuns.NONE);
     }
 
     NodeDescription self() {

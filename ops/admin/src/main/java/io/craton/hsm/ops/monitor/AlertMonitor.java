@@ -151,6 +151,10 @@ public final class AlertMonitor implements AutoCloseable {
         List<Finding> found = new ArrayList<>(ClusterChecks.of(cluster, settings.lagEntries()));
         ClusterChecks.ofBackup(clusterName, exchange.known(), settings.backupAge(), now)
                 .ifPresent(found::add);
+        node.backups()
+                .map(backups -> backups.latest().problem())
+                .filter(problem -> !problem.isEmpty())
+                .ifPresent(problem -> found.add(Finding.shared(AlertKind.BACKUP_FAILED, clusterName, problem + ".")));
         found.addAll(pins.findings());
         space.flatMap(disk::check).ifPresent(found::add);
         found.addAll(expiry.check(now));

@@ -7,8 +7,6 @@ import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
-import io.craton.hsm.ops.backup.BackupException;
-import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -98,9 +96,4 @@ public record FakeNode(
 
     @Override
     public void repeatSelfTests() {}
-
-    @Override
-    public Backups.Backup makeBackup() throws BackupException {
-        throw new BackupException("no backup was made: nothing is kept here");
-    }
 }

@@ -15,8 +15,6 @@ import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
-import io.craton.hsm.ops.backup.BackupException;
-import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -91,11 +89,6 @@ final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public void repeatSelfTests() {
         selfTests++;
-    }
-
-    @Override
-    public Backups.Backup makeBackup() throws BackupException {
-        throw new BackupException("no backup was made: nothing is kept here");
     }
 
     @Override

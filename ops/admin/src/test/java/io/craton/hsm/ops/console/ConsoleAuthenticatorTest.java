@@ -17,8 +17,6 @@ import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
-import io.craton.hsm.ops.backup.BackupException;
-import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.http.CertificateGate;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
@@ -141,11 +139,6 @@ class ConsoleAuthenticatorTest {
 
         @Override
         public void repeatSelfTests() {}
-
-        @Override
-        public Backups.Backup makeBackup() throws BackupException {
-            throw new BackupException("no backup was made: nothing is kept here");
-        }
 
         @Override
         public AlertBoard alerts() {

@@ -116,6 +116,8 @@ class RoutePermissionTest {
                 AdminOperation.PROVIDER_TEST,
                 AdminOperation.PROVIDER_TEST_SETTINGS,
                 AdminOperation.DIAGNOSTICS_COLLECT,
+                AdminOperation.BACKUP_DOWNLOAD,
+                AdminOperation.BACKUP_VERIFY,
                 AdminOperation.LOG_SET_LEVEL,
                 AdminOperation.SELF_TEST_RUN);
         for (Route<?, ?> route : routes) {

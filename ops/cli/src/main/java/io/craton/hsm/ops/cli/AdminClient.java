@@ -45,6 +45,8 @@ final class AdminClient {
     /** Longer than the API's own 15 s timeout. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
+    private static final Duration PATIENT_TIMEOUT = Duration.ofMinutes(30);
+
     /** How long to wait for a TLS alert that rejects the client certificate. */
     private static final int ALERT_MILLIS = 2_000;
 
@@ -54,12 +56,19 @@ final class AdminClient {
     private final SSLSocketFactory sockets;
     private final Optional<String> token;
     private int preferred;
+    private Duration readTimeout = READ_TIMEOUT;
 
     /** @param token bearer token of a saved sign-in */
     AdminClient(ConnectionSettings settings, Optional<String> token) throws CliException {
         this.endpoints = settings.endpoints();
         this.sockets = sockets(settings);
         this.token = token;
+    }
+
+    /** From now on, waits long enough for operations whose time grows with the data, such as backups. */
+    AdminClient patient() {
+        readTimeout = PATIENT_TIMEOUT;
+        return this;
     }
 
     /** Calls an operation that has no request fields. */
@@ -223,7 +232,7 @@ final class AdminClient {
                 (HttpsURLConnection) URI.create(address).toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets);
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
-        connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
+        connection.setReadTimeout((int) readTimeout.toMillis());
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
         connection.setRequestProperty("Accept", "application/json, application/problem+json");

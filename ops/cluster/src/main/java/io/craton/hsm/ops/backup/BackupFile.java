@@ -3,6 +3,7 @@ package io.craton.hsm.ops.backup;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.ops.files.PrivateFile;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -24,7 +26,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * The backup format: a ZIP archive with unmodified snapshot files (their contents are sealed with the cluster key), a
- * {@link Manifest} and the manifest's MAC.
+ * {@link Manifest} and the manifest's MAC. Since level 5, the archive is {@linkplain BackupEncryption encrypted} as a
+ * whole.
  */
 public final class BackupFile {
     private static final String MANIFEST = "manifest.json";
@@ -52,9 +55,10 @@ public final class BackupFile {
     }
 
     /** Writes the backup atomically and durably, with mode 0600. */
-    static void write(Path target, Manifest manifest, Path directory, ClusterKey key) throws IOException {
+    static void write(Path target, Manifest manifest, Path directory, ClusterKey key, boolean isEncrypted)
+            throws IOException {
         byte[] contents = manifest.encode();
-        PrivateFile.replace(target, out -> {
+        PrivateFile.Content archive = out -> {
             ZipOutputStream zip = new ZipOutputStream(out);
             // Encrypted data does not compress.
             zip.setLevel(0);
@@ -66,7 +70,49 @@ public final class BackupFile {
                 zip.closeEntry();
             }
             zip.finish();
-        });
+        };
+        PrivateFile.replace(target, isEncrypted ? out -> BackupEncryption.encrypt(archive, key, out) : archive);
+    }
+
+    /**
+     * Authenticates a backup of any version, and extracts its snapshots into a new directory. If the file still has the
+     * name of a backup, it must be that backup.
+     *
+     * @throws BackupException if it was created with a different cluster key, or is damaged, truncated or replaced
+     */
+    public static Manifest unpack(Path backup, ClusterKey key, Path directory) throws BackupException {
+        try {
+            DirectoryStore.createPrivate(directory);
+            Path decrypted = directory.resolve("archive.zip");
+            try {
+                Path archive = decrypt(backup, key, decrypted) ? decrypted : backup;
+                Manifest manifest = manifest(archive, key);
+                Optional<BackupName> name = BackupName.parse(String.valueOf(backup.getFileName()));
+                if (name.isPresent()) {
+                    name.get().require(manifest);
+                }
+                extract(archive, manifest, directory);
+                return manifest;
+            } finally {
+                Files.deleteIfExists(decrypted);
+            }
+        } catch (IOException e) {
+            throw unreadable(backup, e);
+        }
+    }
+
+    /** Returns false if the backup is a plain archive. */
+    private static boolean decrypt(Path backup, ClusterKey key, Path archive) throws IOException, BackupException {
+        try (InputStream in = Files.newInputStream(backup)) {
+            if (!BackupEnvelope.begins(in)) {
+                return false;
+            }
+        }
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(backup));
+                OutputStream out = Files.newOutputStream(archive)) {
+            BackupEncryption.decrypt(in, key, out);
+            return true;
+        }
     }
 
     private static void put(ZipOutputStream zip, String name, byte[] content) throws IOException {
@@ -80,7 +126,7 @@ public final class BackupFile {
      *
      * @throws BackupException if the backup was created with a different cluster key or was modified
      */
-    public static Manifest manifest(Path backup, ClusterKey key) throws BackupException {
+    private static Manifest manifest(Path backup, ClusterKey key) throws BackupException {
         try (ZipFile zip = new ZipFile(backup.toFile())) {
             byte[] contents = content(zip, MANIFEST, MAX_MANIFEST_BYTES);
             if (!key.verify(Purpose.BACKUP, contents, content(zip, CODE, CODE_BYTES))) {
@@ -98,7 +144,7 @@ public final class BackupFile {
      *
      * @throws BackupException if a file is missing or does not match its digest
      */
-    public static void extract(Path backup, Manifest manifest, Path directory) throws BackupException {
+    private static void extract(Path backup, Manifest manifest, Path directory) throws BackupException {
         try (ZipFile zip = new ZipFile(backup.toFile())) {
             for (Map.Entry<String, String> file : manifest.files().entrySet()) {
                 Path target = directory.resolve(file.getKey());
@@ -136,11 +182,9 @@ public final class BackupFile {
     }
 
     private static BackupException unreadable(Path backup, IOException failure) {
-        return new BackupException(
-                failure instanceof ZipException
-                        ? backup + " is damaged or is not a backup: " + failure.getMessage()
-                        : "cannot read or unpack " + backup + ": " + failure,
-                failure);
+        return failure instanceof ZipException
+                ? new BackupException(backup + " is damaged or is not a backup: " + failure.getMessage())
+                : new BackupException("cannot read or unpack " + backup + ": " + failure, failure);
     }
 
     private static List<Path> files(Path directory) throws IOException {

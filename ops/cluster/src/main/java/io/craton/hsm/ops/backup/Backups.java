@@ -1,36 +1,41 @@
 package io.craton.hsm.ops.backup;
 
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.KeyId;
+import io.craton.hsm.ops.config.BackupSettings;
+import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.files.Directories;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.replica.RaftNode;
 import io.craton.hsm.raft.storage.Refounding.Position;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Creates backups of a running node in a local directory, one at a time. Thread-safe. */
+/** Creates backups of a running node, one at a time, and stores them. Thread-safe. */
 public final class Backups {
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+    /** A request waits this long for a backup that is in progress, such as a scheduled one. */
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * A completed backup.
      *
-     * @param file the path on the node's machine
+     * @param location the path on the node's machine, or the address in a bucket
      * @param groups the log position of each group
      */
-    public record Backup(Path file, long bytes, Instant created, List<Position> groups) {
+    public record Backup(BackupName name, String location, long bytes, List<Position> groups) {
         public Backup {
             groups = List.copyOf(groups);
         }
@@ -40,72 +45,103 @@ public final class Backups {
     private final ClusterKey key;
     private final String cluster;
     private final String version;
+    private final Supplier<ClusterLevel> level;
+    private final Consumer<Instant> made;
     private final Path directory;
-    private final Clock clock;
+    private final BackupStore store;
+    private final StoredBackups stored;
     private final ReentrantLock lock = new ReentrantLock();
 
     /**
      * @param version the program version
-     * @param directory created with mode 0700 by the first backup; must be on the same file system as the node's data
+     * @param made told the time of each backup that has reached the configured destination
      */
-    public Backups(RaftNode raft, ClusterKey key, String cluster, String version, Path directory, Clock clock) {
+    public Backups(
+            NodeConfiguration configuration,
+            RaftNode raft,
+            ClusterKey key,
+            String version,
+            Supplier<ClusterLevel> level,
+            Consumer<Instant> made) {
         this.raft = raft;
         this.key = key;
-        this.cluster = cluster;
+        this.cluster = configuration.cluster().name();
         this.version = version;
-        this.directory = directory;
-        this.clock = clock;
+        this.level = level;
+        this.made = made;
+        this.directory = BackupSettings.localDirectory(configuration.node().dataDirectory());
+        this.store = BackupStore.of(configuration.backup());
+        this.stored = new StoredBackups(store, cluster, key, directory.resolve("verifying"));
     }
 
-    /** Backs up everything that this node's replicas have applied. Blocks until the backup is written. */
-    public Backup make() throws BackupException {
-        if (!lock.tryLock()) {
-            throw new BackupException("another backup is in progress on this node");
+    /** The backups in the configured destination. */
+    public StoredBackups stored() {
+        return stored;
+    }
+
+    /** The ID of the cluster key; empty while it is being replaced. */
+    Optional<String> settledKeys() {
+        List<KeyId> ids = key.ids();
+        return ids.size() == 1 ? Optional.of(ids.getFirst().toString()) : Optional.empty();
+    }
+
+    /**
+     * Backs up everything that this node's replicas have applied. Blocks until the backup is stored. Until the cluster
+     * is upgraded, the backup is a plain archive on this node, which the previous build can restore.
+     *
+     * @param isLocal whether to keep the backup on this node, whatever the configured destination
+     */
+    public Backup make(boolean isLocal) throws BackupException {
+        try {
+            if (!lock.tryLock(TURN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new BackupException("another backup is in progress on this node");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BackupException("the node is stopping", e);
         }
         try {
-            deleteUnfinished();
-            return make(directory.resolve("snapshots.new"));
-        } catch (JournalException | IOException e) {
+            boolean isEncrypted = Feature.BACKUP_MANAGEMENT.isIn(level.get());
+            BackupStore target = isLocal || !isEncrypted ? new DirectoryStore(directory) : store;
+            Backup backup = make(target, new BackupName(cluster, Instant.now(), isEncrypted));
+            if (target.equals(store) || !isEncrypted) {
+                made.accept(backup.name().created());
+            }
+            return backup;
+        } catch (JournalException e) {
             throw new BackupException("backup failed: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw BackupException.of("backup failed", e);
         } finally {
             lock.unlock();
         }
     }
 
-    private Backup make(Path scratch) throws IOException {
-        Files.createDirectories(
-                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    /** The work directory is on the file system of the node's data, because snapshots are copied as links. */
+    private Backup make(BackupStore target, BackupName name) throws IOException {
+        Path work = directory.resolve("snapshots.new");
+        Directories.delete(work);
+        DirectoryStore.createPrivate(work);
         try {
-            Instant created = clock.instant();
-            List<Position> groups = raft.copySnapshots(scratch, SNAPSHOT_TIMEOUT);
+            Path snapshots = work.resolve("groups");
+            List<Position> groups = raft.copySnapshots(snapshots, SNAPSHOT_TIMEOUT);
             Manifest manifest = new Manifest(
                     Manifest.FORMAT,
                     cluster,
                     raft.name(),
                     version,
-                    created.toString(),
+                    name.created().toString(),
                     groups.size() - 1,
                     groups.stream()
                             .map(it -> new Manifest.Group(it.group().toString(), it.term(), it.index()))
                             .toList(),
-                    BackupFile.digests(scratch));
-            Path file = directory.resolve(cluster + "-" + TIME.format(created) + ".zip");
-            BackupFile.write(file, manifest, scratch, key);
-            return new Backup(file, Files.size(file), created, groups);
+                    BackupFile.digests(snapshots));
+            Path file = work.resolve(name.toString());
+            BackupFile.write(file, manifest, snapshots, key, name.isEncrypted());
+            target.put(name, file);
+            return new Backup(name, target.locate(name.toString()), Files.size(file), groups);
         } finally {
-            Directories.delete(scratch);
-        }
-    }
-
-    /** Deletes the leftovers of a backup that was interrupted by a process exit. */
-    private void deleteUnfinished() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, "*.new")) {
-            for (Path each : unfinished) {
-                Directories.delete(each);
-            }
+            Directories.delete(work);
         }
     }
 }

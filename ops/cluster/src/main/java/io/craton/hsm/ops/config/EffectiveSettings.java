@@ -35,6 +35,8 @@ public final class EffectiveSettings {
             "member-attribute",
             "object-class",
             "url",
+            "bucket",
+            "region",
             "issuer",
             "redirect");
 

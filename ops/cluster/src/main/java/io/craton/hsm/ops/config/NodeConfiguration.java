@@ -50,6 +50,7 @@ public record NodeConfiguration(
         Crypto crypto,
         Limits limits,
         AlertSettings alerts,
+        BackupSettings backup,
         LogFormat logFormat,
         EffectiveSettings settings) {
     /** The system property that holds the directory of the provider jars. The launchers set it. */

@@ -87,6 +87,7 @@ final class NodeConfigurationReader {
                 CryptoSection.read(root.optionalSection("crypto"), root.optionalSection("algorithms")),
                 limits(root.optionalSection("limits")),
                 AlertSettings.read(root.optionalSection("alerts")),
+                BackupSettings.read(root.optionalSection("backup"), self.dataDirectory()),
                 LogFormat.read(root.optionalSection("log")),
                 settings);
         root.refuseUnknownKeys();

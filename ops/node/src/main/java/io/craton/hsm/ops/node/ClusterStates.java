@@ -17,6 +17,7 @@ import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.keyring.AgreedJournal;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.Leaving;
@@ -41,6 +42,7 @@ final class ClusterStates {
             Leaving.KIND,
             DowningLeases.KIND,
             SharedAlerts.KIND,
+            BackupRuns.KIND,
             AuditTreeUpdater.KIND,
             ApplicationService.KIND,
             AgreedApprovals.KIND);
@@ -67,6 +69,7 @@ final class ClusterStates {
                         _ -> new SignInEvent.PendingDropped(List.of())),
                 AgreedSettings.journal(agreed, clusterKey),
                 OperatorCertificateService.journal(agreed),
+                BackupRuns.journal(agreed),
                 new AgreedJournal<>(
                         agreed.state(ClusterUpgrade.KIND),
                         ClusterUpgrade.KIND,

@@ -32,8 +32,7 @@ import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
-import io.craton.hsm.ops.backup.BackupException;
-import io.craton.hsm.ops.backup.Backups;
+import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.monitor.AlertMonitor;
@@ -48,7 +47,6 @@ import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +81,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private final NodeMembership membership;
     private final LeadershipHandOver handOver;
     private final Drain drain;
-    private final Backups backups;
+    private final BackupScheduler backups;
     private final LocalNode local;
     private final AlertBoard alerts = new AlertBoard();
     private final AlertMonitor monitor;
@@ -123,13 +121,6 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 () -> Optional.ofNullable(serving).map(ServingParts::leaving));
         this.handOver = new LeadershipHandOver(raft, this::voters, this::knownNodes, this::isDraining);
         this.drain = new Drain(handOver::all);
-        this.backups = new Backups(
-                raft,
-                foundation.clusterKey(),
-                configuration.cluster().name(),
-                ProgramVersion.number(),
-                configuration.node().dataDirectory().resolve("backups"),
-                Clock.systemUTC());
         this.local = new LocalNode(
                 ProgramVersion.number(),
                 foundation.level(),
@@ -147,6 +138,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
                         .flatMap(parts -> parts.keys().left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised));
         this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, this::rejectedCalls);
+        this.backups =
+                NodeBackups.scheduler(configuration, foundation, () -> Optional.ofNullable(serving), groups, monitor);
     }
 
     private List<String> voters(GroupId group) {
@@ -199,6 +192,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             node.membership.begin(node.new Host());
             node.audit.follow(node::auditTree);
             started.add(node.monitor).start();
+            started.add(node.backups).start();
             var unused =
                     node.watch.scheduleWithFixedDelay(node::poll, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
             started.keep();
@@ -320,10 +314,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
             }
 
             @Override
-            public Backups.Backup makeBackup() throws BackupException {
-                Backups.Backup backup = backups.make();
-                monitor.backupMade(backup.created());
-                return backup;
+            public Optional<BackupScheduler> backups() {
+                return Optional.of(backups);
             }
 
             @Override
@@ -485,6 +477,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
         closed = true;
         watch.shutdownNow();
         monitor.close();
+        backups.close();
         if (api != null) {
             CloseStack.close(api);
         }

@@ -142,13 +142,12 @@ public final class DisasterRecovery {
     /** Creates a Raft directory from a backup. */
     private Manifest unpack(Path backup, ClusterKey key, Path unpacked, Path directory)
             throws BackupException, NodeStartException {
-        Manifest manifest = BackupFile.manifest(backup, key);
+        Manifest manifest = BackupFile.unpack(backup, key, unpacked);
         if (manifest.tokenGroups() != configuration.cluster().tokenGroups()) {
             throw new NodeStartException("the backup has " + manifest.tokenGroups()
                     + " token groups, but cluster.token-groups is "
                     + configuration.cluster().tokenGroups());
         }
-        BackupFile.extract(backup, manifest, unpacked);
         Refounding.fromSnapshots(unpacked, into(directory));
         return manifest;
     }

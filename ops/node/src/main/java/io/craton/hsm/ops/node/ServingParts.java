@@ -37,6 +37,7 @@ import io.craton.hsm.ops.applications.ImportCheck;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
@@ -325,6 +326,10 @@ final class ServingParts implements AutoCloseable {
 
     AgreedState<SharedAlerts, AlertEvent> alerts() {
         return agreed.state(SharedAlerts.KIND);
+    }
+
+    AgreedState<BackupRuns, BackupRuns.Changed> backupRuns() {
+        return agreed.state(BackupRuns.KIND);
     }
 
     /** The cluster's audit tree. */

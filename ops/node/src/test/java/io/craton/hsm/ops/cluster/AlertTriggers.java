@@ -111,8 +111,19 @@ final class AlertTriggers {
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
             case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
             case NODE_DRAINED -> new Caused(victim, drain());
-            // Time causes it, if the configured age is short.
-            case BACKUP_OVERDUE -> new Caused(name, () -> admin.doneWhenAvailable("backup create"));
+            // These need a schedule with a short interval, and a short age.
+            case BACKUP_OVERDUE, BACKUP_FAILED -> new Caused(name, blockBackupDirectory());
+        };
+    }
+
+    /** Puts a file in the place of the directory that all nodes share. */
+    private Repair blockBackupDirectory() throws IOException {
+        Path backups = configuration.backup().directory();
+        Path away = Files.move(backups, backups.resolveSibling("backups.away"));
+        Files.createFile(backups);
+        return () -> {
+            Files.delete(backups);
+            Files.move(away, backups);
         };
     }
 

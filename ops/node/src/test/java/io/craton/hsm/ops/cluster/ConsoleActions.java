@@ -12,7 +12,9 @@ final class ConsoleActions {
     private static final Map<String, AdminOperation> BY_PATH = Map.ofEntries(
             entry("/sign-out", AdminOperation.SIGN_IN_END),
             entry("/nodes/add", AdminOperation.NODE_ADD),
-            entry("/nodes/backup", AdminOperation.BACKUP_CREATE),
+            entry("/backups/create", AdminOperation.BACKUP_CREATE),
+            entry("/backups/*/verify", AdminOperation.BACKUP_VERIFY),
+            entry("/backups/expire", AdminOperation.BACKUP_EXPIRE),
             entry("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE),
             entry("/nodes/*/drain", AdminOperation.NODE_DRAIN),
             entry("/nodes/*/remove", AdminOperation.NODE_REMOVE),

@@ -210,9 +210,8 @@ class ConsoleIT {
     void refusesAFormThatDoesNotCarryTheSessionsToken() {
         try (BrowserContext operator = browser.operator("n1")) {
             Page page = browser.signIn(operator, "n1");
-            page.navigate(url() + "/nodes");
-            page.evaluate("document.querySelector('form[action$=backup] [name=form-token]').value = 'x'");
-            button(page, "Actions for the cluster").click();
+            page.navigate(url() + "/backups");
+            page.evaluate("document.querySelector('form[action$=create] [name=form-token]').value = 'x'");
             button(page, "Create a backup").click();
             submit(page);
             seen(page.getByText("Nothing was changed"));

@@ -220,10 +220,10 @@ class ConsolePicturesIT {
     }
 
     private static void operateNodes(Page page) {
-        follow(page, "Nodes");
-        button(page, "Actions for the cluster").click();
+        follow(page, "Backups");
         button(page, "Create a backup").click();
         assertThat(submit(page)).startsWith("Backup written to ");
+        follow(page, "Nodes");
         button(page, "Actions for node n2").click();
         button(page, "Drain").click();
         submit(page);

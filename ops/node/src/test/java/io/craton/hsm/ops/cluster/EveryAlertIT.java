@@ -47,7 +47,9 @@ class EveryAlertIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = AlertTriggers.startCluster(3, "alerts.backup-age-seconds = 20\n");
+        cluster = AlertTriggers.startCluster(
+                3,
+                "alerts.backup-age-seconds = 20\nbackup { interval-seconds = 10, keep-count = 2, directory = ../backups }\n");
         triggers = new AlertTriggers(cluster, "n2", directory);
         triggers.restartVictim();
         admin = AdminProgram.demo(cluster, directory);
@@ -82,7 +84,7 @@ class EveryAlertIT {
     @MethodSource("selected")
     void startsWithItsCauseAndEndsWithIt(AlertKind kind) throws IOException {
         Promtool promtool = new Promtool();
-        if (kind == AlertKind.BACKUP_OVERDUE) {
+        if (kind == AlertKind.BACKUP_OVERDUE || kind == AlertKind.BACKUP_FAILED) {
             admin.doneWhenAvailable("backup create");
         }
         n1.awaitEnd(kind);

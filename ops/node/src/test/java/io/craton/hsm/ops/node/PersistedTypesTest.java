@@ -29,6 +29,7 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.alerts.AlertEvent;
+import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.members.LeavingEvent;
 import java.io.NotSerializableException;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ class PersistedTypesTest {
             new LeavingEvent.Gone("n1"),
             new CertificateEvent.Renewed(),
             new AlertEvent.BackupMade(1),
+            new BackupRuns.Changed(BackupRuns.NONE),
             new Hold("lease", "n1", 1),
             new AuditTreeEvent.Renewed("n1"),
             new ApprovalEvent.Forgotten(List.of()));

@@ -30,6 +30,7 @@ record OperatorService(Permission permission, Set<Operation> operations, Map<Ssp
             new OperatorService(Permission.VIEW_STATUS, Map.of()),
             new OperatorService(Permission.OPERATE_NODES, Map.of()),
             new OperatorService(Permission.MAKE_BACKUP, Map.of(CLUSTER_KEY, "E")),
+            new OperatorService(Permission.EXPIRE_BACKUPS, Map.of(CLUSTER_KEY, "E")),
             new OperatorService(Permission.CHANGE_CLUSTER_KEY, Map.of(CLUSTER_KEY, "WZ")),
             new OperatorService(
                     Permission.MANAGE_TOKENS, Map.of(PIN, "WZ", SECRET_KEY, "Z", PRIVATE_KEY, "Z", PUBLIC_KEY, "Z")),

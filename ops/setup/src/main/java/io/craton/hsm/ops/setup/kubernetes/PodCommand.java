@@ -168,8 +168,8 @@ public final class PodCommand {
 
     @Command(name = "delete-backup", description = "Delete a backup.")
     void deleteBackup(@Parameters(paramLabel = "FILE") Path file) throws IOException {
-        if (!file.toString().endsWith(".zip")) {
-            throw new SetupException(file + " is not a backup: its name does not end with .zip");
+        if (!file.toString().endsWith(".backup") && !file.toString().endsWith(".zip")) {
+            throw new SetupException(file + " is not a backup: its name does not end with .backup or .zip");
         }
         Files.delete(existing(file));
         say("Deleted " + file + ".");

@@ -1,0 +1,52 @@
+package io.craton.hsm.ops.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Base64;
+
+/** Saves a backup file that the API returns in parts. */
+final class BackupDownload {
+    private BackupDownload() {}
+
+    /** Call before anything is requested from the node. */
+    static void requireNew(Path file) throws CliException {
+        Path directory = file.toAbsolutePath().resolveSibling(".").normalize();
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new CliException(ExitCode.USAGE, file + " already exists");
+        }
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+            throw new CliException(ExitCode.USAGE, "cannot write to the directory " + directory);
+        }
+    }
+
+    /** Writes the file completely or not at all, with mode 0600. Returns its size. */
+    static long save(AdminClient client, AdminOperation operation, String name, Path file) throws CliException {
+        try {
+            PrivateFile.replace(file, out -> {
+                long offset = 0;
+                JsonNode part;
+                do {
+                    try (RequestBody body = new RequestBody().put("offset", offset)) {
+                        part = client.send(operation, body, name);
+                    } catch (CliException e) {
+                        throw new IOException(e);
+                    }
+                    byte[] bytes = Base64.getDecoder().decode(part.path("data").asText());
+                    out.write(bytes);
+                    offset += bytes.length;
+                } while (!part.path("last").asBoolean(true));
+            });
+            return Files.size(file);
+        } catch (IOException e) {
+            throw e.getCause() instanceof CliException cause
+                    ? cause
+                    : new CliException(ExitCode.FAILED, "cannot write " + file + ": " + FileErrors.reason(e));
+        }
+    }
+}

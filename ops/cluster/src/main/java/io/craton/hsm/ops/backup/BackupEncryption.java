@@ -1,0 +1,105 @@
+package io.craton.hsm.ops.backup;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.DataKey;
+import io.craton.hsm.crypto.seal.KeyId;
+import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.ops.backup.BackupEnvelope.Header;
+import io.craton.hsm.ops.backup.BackupEnvelope.Protection;
+import io.craton.hsm.ops.files.PrivateFile;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Encrypts the archive of a cluster backup as a whole, under a random file key that the cluster key seals. */
+final class BackupEncryption {
+    private static final int RECORD_BYTES = 1 << 20;
+    private static final byte[] CONTEXT = "backup file key".getBytes(StandardCharsets.US_ASCII);
+
+    private BackupEncryption() {}
+
+    static void encrypt(PrivateFile.Content archive, ClusterKey key, OutputStream target) throws IOException {
+        byte[] random = new byte[DataKey.BYTES];
+        ModuleRandom.fill(random);
+        try (DataKey fileKey = DataKey.of(SecretMemory.ofProcess().take(random))) {
+            BackupEnvelope.Writer writer = new BackupEnvelope.Writer(target, header(key, fileKey), fileKey);
+            OutputStream records = new BufferedOutputStream(new RecordStream(writer), RECORD_BYTES);
+            archive.writeTo(records);
+            records.flush();
+            writer.finish();
+        }
+    }
+
+    private static Header header(ClusterKey key, DataKey fileKey) {
+        List<KeyId> ids = key.ids();
+        Octets sealed = key.sealer(Purpose.BACKUP).seal(fileKey.bytes(), CONTEXT);
+        ByteBuffer slot = ByteBuffer.allocate(1 + ids.size() * KeyId.BYTES + sealed.length());
+        slot.put((byte) ids.size());
+        ids.forEach(id -> slot.put(id.value().toByteArray()));
+        return new Header(
+                Protection.CLUSTER_KEY,
+                Octets.wrap(slot.put(sealed.toByteArray()).array()));
+    }
+
+    /** Writes the archive. It is complete only if this method returns. */
+    static void decrypt(InputStream source, ClusterKey key, OutputStream archive) throws IOException, BackupException {
+        Header header = Header.read(source);
+        if (header.protection() != Protection.CLUSTER_KEY) {
+            throw new BackupException("this is the backup of a token; use 'craton-admin token restore'");
+        }
+        try (DataKey fileKey = fileKey(header.keySlot().toByteArray(), key)) {
+            BackupEnvelope.Reader reader = new BackupEnvelope.Reader(source, header, fileKey);
+            for (Optional<byte[]> next = reader.next(); next.isPresent(); next = reader.next()) {
+                archive.write(next.get());
+            }
+        }
+    }
+
+    private static DataKey fileKey(byte[] slot, ClusterKey key) throws BackupException {
+        int end = slot.length == 0 ? 1 : 1 + Byte.toUnsignedInt(slot[0]) * KeyId.BYTES;
+        if (end > slot.length) {
+            throw BackupEnvelope.damaged();
+        }
+        List<KeyId> ids = new ArrayList<>();
+        for (int at = 1; at < end; at += KeyId.BYTES) {
+            ids.add(new KeyId(Octets.copyOf(slot, at, KeyId.BYTES)));
+        }
+        return key.sealer(Purpose.BACKUP)
+                .openSecret(Octets.copyOf(slot, end, slot.length - end), CONTEXT)
+                .map(DataKey::of)
+                .orElseThrow(() -> key.ids().containsAll(ids)
+                        ? BackupEnvelope.damaged()
+                        : new BackupException("the backup was created with a different cluster key: it needs " + ids
+                                + ", and this node has " + key.ids()));
+    }
+
+    private static final class RecordStream extends OutputStream {
+        private final BackupEnvelope.Writer writer;
+
+        RecordStream(BackupEnvelope.Writer writer) {
+            this.writer = writer;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            writer.write(new byte[] {(byte) value});
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            for (int done = 0; done < length; done += RECORD_BYTES) {
+                writer.write(Arrays.copyOfRange(bytes, offset + done, offset + Math.min(length, done + RECORD_BYTES)));
+            }
+        }
+    }
+}

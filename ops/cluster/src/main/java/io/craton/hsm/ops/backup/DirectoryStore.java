@@ -1,0 +1,80 @@
+package io.craton.hsm.ops.backup;
+
+import io.craton.hsm.ops.files.PrivateFile;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Backups in a directory of this machine, which may be a network file system. */
+record DirectoryStore(Path directory) implements BackupStore {
+    /** Another node may be writing to a shared directory, so only old drafts are deleted. */
+    private static final Duration DRAFT_LIFETIME = Duration.ofDays(1);
+
+    @Override
+    public String locate(String name) {
+        return directory.resolve(name).toString();
+    }
+
+    @Override
+    public void put(BackupName name, Path file) throws IOException {
+        createPrivate(directory);
+        deleteDrafts(name.cluster());
+        PrivateFile.replace(directory.resolve(name.toString()), out -> Files.copy(file, out));
+    }
+
+    static void createPrivate(Path directory) throws IOException {
+        Files.createDirectories(
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    private void deleteDrafts(String cluster) throws IOException {
+        Instant limit = Instant.now().minus(DRAFT_LIFETIME);
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(directory, cluster + "-*Z.{backup,zip}-*.new")) {
+            for (Path draft : drafts) {
+                if (Instant.ofEpochMilli(draft.toFile().lastModified()).isBefore(limit)) {
+                    Files.deleteIfExists(draft);
+                }
+            }
+        }
+    }
+
+    @Override
+    public List<Entry> list(String cluster) throws IOException {
+        if (Files.notExists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(Files::isRegularFile)
+                    .flatMap(file -> BackupName.parse(file.getFileName().toString())
+                            .filter(name -> name.cluster().equals(cluster))
+                            .map(name -> new Entry(name, file.toFile().length()))
+                            .stream())
+                    .limit(MAX_LISTED)
+                    .toList();
+        }
+    }
+
+    /** Does not follow links: whoever can write to the directory must not get other files of the node. */
+    @Override
+    public byte[] read(BackupName name, long offset) throws IOException {
+        try (FileChannel file = FileChannel.open(
+                directory.resolve(name.toString()), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+            return Channels.newInputStream(file.position(offset)).readNBytes(MAX_READ_BYTES);
+        }
+    }
+
+    @Override
+    public void delete(BackupName name) throws IOException {
+        Files.deleteIfExists(directory.resolve(name.toString()));
+    }
+}

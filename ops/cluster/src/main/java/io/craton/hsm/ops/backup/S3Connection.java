@@ -1,0 +1,200 @@
+package io.craton.hsm.ops.backup;
+
+import com.github.davidmoten.aws.lw.client.Client;
+import com.github.davidmoten.aws.lw.client.Credentials;
+import com.github.davidmoten.aws.lw.client.Request;
+import com.github.davidmoten.aws.lw.client.Response;
+import com.github.davidmoten.aws.lw.client.ResponseInputStream;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.config.BackupSettings;
+import io.craton.hsm.ops.config.FileChecks;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signed requests to one bucket, for the duration of one operation. The credentials and the certificate authorities
+ * are read each time, so they can be replaced while the node runs, and no thread remains in between. Each request has
+ * a time limit and a bounded response. Messages contain neither credentials nor free text from the server.
+ */
+final class S3Connection implements AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_RESPONSE_BYTES = 2 * BackupStore.MAX_READ_BYTES;
+    private static final int MAX_CREDENTIALS_BYTES = 16 * 1024;
+    private static final int ATTEMPTS = 3;
+    private static final long RETRY_MILLIS = 500;
+
+    /** The JDK's client sets these itself. */
+    private static final Set<String> RESTRICTED_HEADERS = Set.of("host", "content-length");
+
+    /** An error response contains the access key and the signed request, so only its code is shown. */
+    private static final Pattern ERROR_CODE = Pattern.compile("<Code>([A-Za-z]{1,64})</Code>");
+
+    private static final Pattern CREDENTIAL = Pattern.compile("(?m)^[ \\t]*(aws_[a-z_]+)[ \\t]*=[ \\t]*([!-~]+)\\s*$");
+
+    private final BackupSettings.S3 settings;
+    private final HttpClient http;
+    private final Client client;
+
+    S3Connection(BackupSettings.S3 settings) throws IOException {
+        Credentials credentials = credentials(settings.credentialsFile());
+        this.settings = settings;
+        this.http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .sslContext(tls(settings.authorities()))
+                .build();
+        this.client = Client.s3()
+                .region(settings.region())
+                .credentials(credentials)
+                .baseUrlFactory((_, _) -> settings.bucketUrl())
+                .httpClient((url, method, headers, body, _, _) -> exchange(url, method, headers, body))
+                .retryMaxAttempts(ATTEMPTS)
+                .retryInitialInterval(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                .retryException(_ -> !Thread.currentThread().isInterrupted())
+                .build();
+    }
+
+    private static Credentials credentials(Path file) throws IOException {
+        Optional<String> problem = FileChecks.secret(file);
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
+        }
+        Map<String, String> values = new HashMap<>();
+        try (InputStream in = Files.newInputStream(file)) {
+            CREDENTIAL
+                    .matcher(new String(in.readNBytes(MAX_CREDENTIALS_BYTES), StandardCharsets.US_ASCII))
+                    .results()
+                    .forEach(line -> values.putIfAbsent(line.group(1), line.group(2)));
+        }
+        String id = values.get("aws_access_key_id");
+        String secret = values.get("aws_secret_access_key");
+        String token = values.get("aws_session_token");
+        if (id == null || secret == null) {
+            throw new IOException(
+                    file + " must have the lines aws_access_key_id = ... and aws_secret_access_key = ...");
+        }
+        return token == null ? Credentials.of(id, secret) : Credentials.of(id, secret, token);
+    }
+
+    private static SSLContext tls(Optional<Path> authorities) throws IOException {
+        try {
+            KeyStore trusted = null;
+            if (authorities.isPresent()) {
+                trusted = KeyStore.getInstance("PKCS12");
+                trusted.load(null, null);
+                for (X509Certificate authority : PemFiles.certificates(authorities.get())) {
+                    trusted.setCertificateEntry("ca-" + trusted.size(), authority);
+                }
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), ModuleRandom.secure());
+            return context;
+        } catch (GeneralSecurityException | TlsFilesException e) {
+            throw new IOException("cannot read the certificate authorities: " + e.getMessage(), e);
+        }
+    }
+
+    Request bucket() {
+        return client.url(settings.bucketUrl());
+    }
+
+    Request object(BackupName name) {
+        return client.url(settings.bucketUrl() + settings.prefix() + name);
+    }
+
+    /** Returns the response if it is a success, or has one of the {@code tolerated} statuses. */
+    Response send(Request request, Integer... tolerated) throws IOException {
+        Response response;
+        try {
+            response = request.response();
+        } catch (RuntimeException e) {
+            Throwable cause = e;
+            while (cause instanceof RuntimeException && cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            throw new IOException("no usable response from " + settings.bucketUrl() + ": " + cause, e);
+        }
+        if (!response.isOk() && !List.of(tolerated).contains(response.statusCode())) {
+            throw refusal(response);
+        }
+        return response;
+    }
+
+    IOException refusal(Response response) {
+        Matcher code = ERROR_CODE.matcher(response.contentUtf8());
+        return new IOException(settings.bucketUrl() + " returned status " + response.statusCode()
+                + (code.find() ? " (" + code.group(1) + ")" : ""));
+    }
+
+    private ResponseInputStream exchange(URL url, String method, Map<String, String> headers, byte @Nullable [] body)
+            throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url.toString()))
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body == null ? new byte[0] : body));
+        headers.forEach((name, value) -> {
+            if (!RESTRICTED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+                request.header(name, value);
+            }
+        });
+        HttpResponse<byte[]> response = await(http.sendAsync(
+                request.build(),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES)));
+        // The library reads a body only if it finds this header, in this spelling.
+        Map<String, List<String>> received = new HashMap<>(response.headers().map());
+        received.remove("content-length");
+        received.put("Content-Length", List.of(String.valueOf(response.body().length)));
+        InputStream content = new ByteArrayInputStream(response.body());
+        return new ResponseInputStream(content, response.statusCode(), received, content);
+    }
+
+    private <T> T await(CompletableFuture<T> response) throws IOException {
+        try {
+            return response.get(settings.timeout().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            response.cancel(true);
+            throw new IOException("timeout after " + settings.timeout().toSeconds() + " s", e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

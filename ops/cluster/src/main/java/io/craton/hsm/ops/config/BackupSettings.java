@@ -1,0 +1,111 @@
+package io.craton.hsm.ops.config;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The {@code backup} section: when cluster backups are made, where they are stored and how long they are kept.
+ *
+ * @param interval zero if no backups are scheduled
+ * @param offset by which the periods are shifted from multiples of {@code interval} since the epoch
+ * @param directory unused if {@code s3} is present
+ * @param keepCount 0 if the number of backups does not matter
+ * @param keepAge zero if the age does not matter; if neither does, nothing expires by itself
+ * @param allowsTokenBackups whether this node makes backups of single tokens
+ */
+public record BackupSettings(
+        Duration interval,
+        Duration offset,
+        Path directory,
+        Optional<S3> s3,
+        int keepCount,
+        Duration keepAge,
+        boolean allowsTokenBackups) {
+    public static final int MAX_KEEP = 10_000;
+
+    private static final int MIN_INTERVAL_SECONDS = 10;
+    private static final int MAX_INTERVAL_SECONDS = 31 * 24 * 3_600;
+
+    /**
+     * @param prefix empty, or ends with a slash
+     * @param authorities empty for those of the Java runtime
+     * @param timeout of one request
+     */
+    public record S3(
+            URI url,
+            String bucket,
+            String prefix,
+            String region,
+            boolean isPathStyle,
+            Path credentialsFile,
+            Optional<Path> authorities,
+            Duration timeout) {
+        /** Ends with a slash. Has no default port, which would be signed but not sent. */
+        public String bucketUrl() {
+            int defaultPort = url.getScheme().equals("https") ? 443 : 80;
+            String host =
+                    url.getHost() + (url.getPort() < 0 || url.getPort() == defaultPort ? "" : ":" + url.getPort());
+            return url.getScheme() + "://" + (isPathStyle ? host + "/" + bucket : bucket + "." + host) + "/";
+        }
+    }
+
+    /** The directory for backups that stay on the node. */
+    public static Path localDirectory(Path dataDirectory) {
+        return dataDirectory.resolve("backups");
+    }
+
+    static BackupSettings read(Section section, Path dataDirectory) {
+        if (section.has("s3") && section.has("directory")) {
+            section.refuse("directory", "expected either directory or s3, not both");
+        }
+        BackupSettings settings = new BackupSettings(
+                Duration.ofSeconds(section.integer("interval-seconds", MIN_INTERVAL_SECONDS, MAX_INTERVAL_SECONDS, 0)),
+                Duration.ofSeconds(section.integer("offset-seconds", 0, MAX_INTERVAL_SECONDS, 0)),
+                NodeConfigurationReader.orAbsent(section.path("directory", localDirectory(dataDirectory))),
+                section.has("s3") ? Optional.of(s3(section.section("s3"))) : Optional.empty(),
+                section.integer("keep-count", 0, MAX_KEEP, 0),
+                Duration.ofDays(section.integer("keep-days", 0, MAX_KEEP, 0)),
+                section.flag("token-backups", false));
+        section.refuseUnknownKeys();
+        return settings;
+    }
+
+    private static S3 s3(Section section) {
+        URI url = OpenIdSection.address(section, "url");
+        if (url.getHost() != null && (url.getPath().length() > 1 || url.getQuery() != null)) {
+            section.refuse("url", "expected a URL without a path; the bucket has its own setting");
+        }
+        String prefix = section.has("prefix")
+                ? matching(
+                        section,
+                        "prefix",
+                        "([\\w-][\\w.-]{0,63}/){0,7}[\\w-][\\w.-]{0,63}/?",
+                        "a path such as hsm/prod")
+                : "";
+        S3 s3 = new S3(
+                url,
+                matching(section, "bucket", "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", "the name of a bucket"),
+                prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/",
+                section.has("region") ? matching(section, "region", "[\\w-]{1,64}", "a region") : "us-east-1",
+                section.flag("path-style", true),
+                NodeConfigurationReader.checked(
+                        section, "credentials-file", section.path("credentials-file"), FileChecks::secret),
+                section.has("authorities")
+                        ? Optional.of(NodeConfigurationReader.checked(
+                                section, "authorities", section.path("authorities"), FileChecks::certificate))
+                        : Optional.empty(),
+                Duration.ofSeconds(section.integer("timeout-seconds", 1, 3_600, 60)));
+        section.refuseUnknownKeys();
+        return s3;
+    }
+
+    private static String matching(Section section, String key, String pattern, String expected) {
+        String text = section.string(key, expected);
+        if (!text.isEmpty() && !text.matches(pattern)) {
+            section.refuse(key, "expected " + expected);
+        }
+        return text;
+    }
+}

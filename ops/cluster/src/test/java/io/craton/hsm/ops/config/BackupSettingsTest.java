@@ -1,0 +1,64 @@
+package io.craton.hsm.ops.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupSettingsTest {
+    @TempDir
+    private Path directory;
+
+    private NodeFiles withBucket() {
+        return new NodeFiles(directory)
+                .write("s3.credentials", "aws_secret_access_key = very-secret")
+                .with("backup.s3.url", "\"https://s3.example.com:443\"")
+                .with("backup.s3.bucket", "vault")
+                .with("backup.s3.prefix", "hsm/prod")
+                .with("backup.s3.credentials-file", "s3.credentials");
+    }
+
+    @Test
+    void byDefaultNothingIsScheduledDeletedOrExported() throws ConfigurationException {
+        assertThat(new NodeFiles(directory).load().backup())
+                .isEqualTo(new BackupSettings(
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        directory.resolve("data/backups"),
+                        Optional.empty(),
+                        0,
+                        Duration.ZERO,
+                        false));
+    }
+
+    @Test
+    void addressesABucketInBothStyles() throws ConfigurationException {
+        BackupSettings.S3 path = withBucket().load().backup().s3().orElseThrow();
+        BackupSettings.S3 host = withBucket()
+                .with("backup.s3.path-style", "false")
+                .load()
+                .backup()
+                .s3()
+                .orElseThrow();
+
+        assertThat(path.bucketUrl() + path.prefix()).isEqualTo("https://s3.example.com/vault/hsm/prod/");
+        assertThat(host.bucketUrl()).isEqualTo("https://vault.s3.example.com/");
+    }
+
+    @Test
+    void refusesPlainHttpReadableCredentialsAndTwoDestinations() throws IOException {
+        NodeFiles files = withBucket()
+                .with("backup.s3.url", "\"http://s3.example.com\"")
+                .with("backup.s3.prefix", "\"../other\"")
+                .with("backup.directory", "elsewhere")
+                .mode("s3.credentials", "rw-r--r--");
+
+        assertThatThrownBy(files::load)
+                .hasMessageContainingAll("backup.s3.url", "backup.s3.prefix", "backup.directory", "credentials-file");
+    }
+}
