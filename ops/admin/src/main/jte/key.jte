@@ -4,8 +4,10 @@
 @import io.craton.hsm.ops.console.KeyFormat
 @import java.util.List
 @import java.util.Map
+@import java.util.stream.Stream
 @param Frame frame
 @param JsonNode details
+@param JsonNode limits
 @param boolean loggedIn
 @param String view
 !{JsonNode key = details.path("key");}
@@ -22,11 +24,15 @@
     @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = path + "/destroy", loss = details.path("loss").asText(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + selection, fields = Map.of("with", KeyFormat.otherObjects(details)))
   @endif
 `, content = @`
-@template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = hasPublicPart
-  ? List.of(path, "Overview", path + "?view=certificates", "Public key and certificates", path + "?view=attributes", "Attributes")
-  : List.of(path, "Overview", path + "?view=attributes", "Attributes"))
+@template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = Stream.of(
+  List.of(path, "Overview"),
+  hasPublicPart ? List.of(path + "?view=certificates", "Public key and certificates") : List.<String>of(),
+  key.has("keyType") ? List.of(path + "?view=limits", "Usage limits") : List.<String>of(),
+  List.of(path + "?view=attributes", "Attributes")).flatMap(List::stream).toList())
 @if(view.equals("certificates"))
   @template.key-certificates(frame = frame, details = details, loggedIn = loggedIn, path = path, selection = selection)
+@elseif(view.equals("limits"))
+  @template.key-limits(frame = frame, view = limits, loggedIn = loggedIn, path = path, selection = selection)
 @elseif(view.equals("attributes"))
   @template.key-attributes(details = details)
 @else

@@ -170,6 +170,14 @@ groups:
           summary: "A scheduled backup has failed: {{ $labels.subject }}"
           description: "Check the backup directory or bucket, and the credentials. The cluster retries by itself."
           runbook: docs/operate/alerts/backup-failed.md
+      - alert: CratonKeyUsageLimit
+        expr: craton:alert_start_timestamp_seconds:min{id="key-usage-limit"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A key is near its usage limit or blocked: {{ $labels.subject }}"
+          description: "Run 'craton-admin key limit show'. Replace the key, or raise its limit."
+          runbook: docs/operate/alerts/key-usage-limit.md
       - alert: CratonCallsRejected
         expr: craton:alert_start_timestamp_seconds:min{id="calls-rejected"}
         for: 5m

@@ -390,6 +390,26 @@ public enum AdminOperation {
             "/api/v1/token-sessions/{token-session}/keys/{key}",
             MANAGE_OBJECTS,
             "Show a key with its public key, certificates, statistics and users"),
+    KEY_LIMIT_SHOW(
+            "key-limit.show",
+            GET,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/limits",
+            MANAGE_OBJECTS,
+            "Show the usage limits and counters of a key"),
+    KEY_LIMIT_SET(
+            "key-limit.set",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/limits",
+            MANAGE_OBJECTS,
+            "Set a usage limit of a key, or unblock it after a restore",
+            Trait.APPROVAL),
+    KEY_LIMIT_REMOVE(
+            "key-limit.remove",
+            DELETE,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/limits",
+            MANAGE_OBJECTS,
+            "Remove a usage limit of a key",
+            Trait.APPROVAL),
     KEY_IMPORT(
             "key.import",
             POST,

@@ -46,19 +46,20 @@ public sealed interface LimitChange {
             List<Limit> limits = applyTo(status.limits()).on(operation);
             LimitStatus.Count count = status.count(operation);
             if (limits.isEmpty()) {
-                return Optional.of("the key has no limit for " + operation.label() + "; give a total or a daily limit");
+                return Optional.of(
+                        "The key has no limit for " + operation.label() + ". Give a total or a daily limit.");
             }
             if (used.orElse(count.total()) < count.total()) {
-                return Optional.of("counts never decrease, and the total count is already " + count.total());
+                return Optional.of("Counts never decrease. The total count is already " + count.total() + ".");
             }
             if (usedToday.orElse(count.today()) < count.today()) {
-                return Optional.of("counts never decrease, and today's count is already " + count.today());
+                return Optional.of("Counts never decrease. Today's count is already " + count.today() + ".");
             }
             return limits.stream()
                     .filter(limit -> count.isBlocked() && (limit.isDaily() ? usedToday : used).isEmpty())
                     .findFirst()
-                    .map(limit -> "the key was restored, so its count is unknown; give the number of uses "
-                            + (limit.isDaily() ? "today" : "in total") + " (at least " + status.used(limit) + ")");
+                    .map(limit -> "The key was restored, so its count is unknown. Give the number of uses "
+                            + (limit.isDaily() ? "today" : "in total") + " (at least " + status.used(limit) + ").");
         }
     }
 

@@ -1,21 +1,49 @@
 package io.craton.hsm.core.limit;
 
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** The types of operation that have limits of their own. */
 public enum LimitedOperation {
-    SIGN,
-    VERIFY,
-    ENCRYPT,
-    DECRYPT,
-    WRAP,
-    UNWRAP,
-    DERIVE,
-    ENCAPSULATE,
-    DECAPSULATE;
+    SIGN(ObjectClass.PRIVATE_KEY, AttributeType.SIGN, AttributeType.SIGN_RECOVER),
+    VERIFY(ObjectClass.PUBLIC_KEY, AttributeType.VERIFY, AttributeType.VERIFY_RECOVER),
+    ENCRYPT(ObjectClass.PUBLIC_KEY, AttributeType.ENCRYPT),
+    DECRYPT(ObjectClass.PRIVATE_KEY, AttributeType.DECRYPT),
+    WRAP(ObjectClass.PUBLIC_KEY, AttributeType.WRAP),
+    UNWRAP(ObjectClass.PRIVATE_KEY, AttributeType.UNWRAP),
+    DERIVE(ObjectClass.PRIVATE_KEY, AttributeType.DERIVE),
+    ENCAPSULATE(ObjectClass.PUBLIC_KEY, AttributeType.ENCAPSULATE),
+    DECAPSULATE(ObjectClass.PRIVATE_KEY, AttributeType.DECAPSULATE);
+
+    private final ObjectClass halfOfPair;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+    private final List<AttributeType> flags;
+
+    LimitedOperation(ObjectClass halfOfPair, AttributeType... flags) {
+        this.halfOfPair = halfOfPair;
+        this.flags = List.of(flags);
+    }
+
+    /** The key of a pair that performs the operation. */
+    public ObjectClass halfOfPair() {
+        return halfOfPair;
+    }
+
+    /** The attributes that permit the operation. */
+    public List<AttributeType> flags() {
+        return flags;
+    }
+
+    public boolean isPermittedBy(Attributes key) {
+        return flags.stream().anyMatch(key::flag);
+    }
 
     /** The type that an operation counts as. Empty for operations that use no key. */
     public static Optional<LimitedOperation> of(Operation operation) {

@@ -60,7 +60,8 @@ final class TokenAdminService implements TokenManager {
     public Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos) {
         return ifAvailable(() -> ask(slot, deadlineNanos, TokenMessage.InspectToken::new, TokenReply.Inspected.class)
                 .map(TokenReply.Inspected::token)
-                .map(it -> new TokenDetails(withMinimum(it.description()), it.keys(), it.userPin(), it.soPin())));
+                .map(it -> new TokenDetails(
+                        withMinimum(it.description()), it.keys(), it.userPin(), it.soPin(), it.limits())));
     }
 
     @Override

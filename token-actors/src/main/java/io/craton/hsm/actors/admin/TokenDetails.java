@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.admin;
 
 import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.limit.LimitWarnings;
 import java.util.List;
 
 /**
@@ -8,7 +9,8 @@ import java.util.List;
  *
  * @param keys the secret and private keys among the token's objects
  */
-public record TokenDetails(TokenDescription description, int keys, PinStatus userPin, PinStatus soPin) {
+public record TokenDetails(
+        TokenDescription description, int keys, PinStatus userPin, PinStatus soPin, LimitWarnings limits) {
     /**
      * @param triesLeft the failed attempts after which the PIN is locked for everyone
      * @param owners those with failed attempts since their last success

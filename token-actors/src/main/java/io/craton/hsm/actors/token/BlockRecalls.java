@@ -18,8 +18,11 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * Asks nodes to give up their blocks of uses, and waits for them. Owned by the token actor; not thread-safe.
  */
 final class BlockRecalls {
-    /** A node that has not answered after this time is not waited for any more. Its block stays reserved. */
-    static final Duration PATIENCE = Duration.ofSeconds(3);
+    /**
+     * A node that ignores this many recalls is not waited for any more, and its block stays reserved. That takes less
+     * than one attempt of a client. It is a count, so that a pause of the leader does not make other nodes overdue.
+     */
+    private static final int MAX_RECALLS = 30;
 
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RESEND = Duration.ofMillis(50);
@@ -28,11 +31,10 @@ final class BlockRecalls {
     private static final int MAX_REMEMBERED = 4_096;
 
     private static final class Recall {
-        final long firstNanos;
+        long sent;
         long nextNanos;
 
         Recall(long nowNanos) {
-            firstNanos = nowNanos;
             nextNanos = nowNanos;
         }
     }
@@ -92,9 +94,10 @@ final class BlockRecalls {
             return false;
         }
         if (now - recall.nextNanos >= 0) {
+            recall.sent++;
             recall.nextNanos = now + RESEND.toNanos();
             environment.edges().apply(node).tell(message);
         }
-        return now - recall.firstNanos < PATIENCE.toNanos();
+        return recall.sent <= MAX_RECALLS;
     }
 }

@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.ApplicationState;
@@ -105,7 +106,12 @@ final class TokenAdministration {
         int keys = (int) state.objects().values().stream()
                 .filter(object -> object.material().isPresent())
                 .count();
-        return new TokenDetails(describe(state), keys, status(state, Role.USER), status(state, Role.SECURITY_OFFICER));
+        return new TokenDetails(
+                describe(state),
+                keys,
+                status(state, Role.USER),
+                status(state, Role.SECURITY_OFFICER),
+                LimitWarnings.of(state.lifecycles().limits()));
     }
 
     private PinStatus status(TokenState state, Role role) {

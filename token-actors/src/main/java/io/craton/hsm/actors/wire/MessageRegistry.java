@@ -48,6 +48,7 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -303,7 +304,8 @@ public final class MessageRegistry {
             new Entry(633, TokenReply.UsesReserved.class),
             new Entry(634, TokenReply.IndexTaken.class),
             new Entry(635, TokenReply.Limits.class),
-            new Entry(636, EdgeMessage.RecallUses.class));
+            new Entry(636, EdgeMessage.RecallUses.class),
+            new Entry(637, LimitWarnings.class));
 
     private static final MessageRegistry STANDARD =
             new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES, LIMITS)

@@ -27,6 +27,7 @@ import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
@@ -268,7 +269,8 @@ class TravellingMessagesTest {
                         4,
                         new TokenDetails.PinStatus(
                                 7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),
-                        new TokenDetails.PinStatus(10, List.of()))),
+                        new TokenDetails.PinStatus(10, List.of()),
+                        new LimitWarnings(List.of(OBJECT), List.of()))),
                 new TokenReply.Applications(
                         List.of(new ApplicationView(APPLICATION, Optional.of(Role.USER), List.of("n2"), 3, 2)), true),
                 new TokenReply.Sessions(List.of(new SessionEntry(SESSION, APPLICATION, true)), false),

@@ -2,26 +2,14 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import java.util.List;
+import java.util.stream.Stream;
 
 /** What applications may do with the usage limits of a key. */
 final class LimitRules {
-    private static final List<AttributeType> USES = List.of(
-            AttributeType.SIGN,
-            AttributeType.SIGN_RECOVER,
-            AttributeType.VERIFY,
-            AttributeType.VERIFY_RECOVER,
-            AttributeType.ENCRYPT,
-            AttributeType.DECRYPT,
-            AttributeType.WRAP,
-            AttributeType.UNWRAP,
-            AttributeType.DERIVE,
-            AttributeType.ENCAPSULATE,
-            AttributeType.DECAPSULATE);
-
     private LimitRules() {}
 
     /** Only tokens count uses, so a session key cannot have limits. */
@@ -38,6 +26,9 @@ final class LimitRules {
 
     /** Another use could do the work of the limited one: raw RSA decryption makes signatures, for example. */
     static boolean gainsUse(Attributes before, Attributes after) {
-        return KeyLimits.areOn(before) && USES.stream().anyMatch(use -> after.flag(use) && !before.flag(use));
+        return KeyLimits.areOn(before)
+                && Stream.of(LimitedOperation.values())
+                        .flatMap(operation -> operation.flags().stream())
+                        .anyMatch(use -> after.flag(use) && !before.flag(use));
     }
 }

@@ -141,6 +141,13 @@ public enum AlertKind {
             NONE,
             "A scheduled backup has failed",
             "Check the backup directory or bucket, and the credentials. The cluster retries by itself."),
+    KEY_USAGE_LIMIT(
+            "key-usage-limit",
+            WARNING,
+            TOKEN,
+            NONE,
+            "A key is near its usage limit or blocked",
+            "Run 'craton-admin key limit show'. Replace the key, or raise its limit."),
     CALLS_REJECTED(
             "calls-rejected",
             WARNING,

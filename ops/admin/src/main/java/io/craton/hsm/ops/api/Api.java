@@ -76,6 +76,7 @@ public final class Api {
                         new TokenSessionResource(node, sessions).routes(),
                         new ObjectResource(node, sessions).routes(),
                         new KeyResource(node, sessions).routes(),
+                        new KeyLimitResource(node, sessions).routes(),
                         new KeyDetailResource(
                                         node,
                                         sessions,

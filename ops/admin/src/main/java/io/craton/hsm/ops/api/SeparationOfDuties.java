@@ -36,23 +36,21 @@ final class SeparationOfDuties {
             AdminOperation.APPROVAL_RULE_SET);
 
     /** For each operation, the others whose effect it can have. Their rules apply to it too. */
-    private static final Map<AdminOperation, List<AdminOperation>> SAME_EFFECT = Map.of(
-            AdminOperation.TOKEN_CREATE,
-            List.of(AdminOperation.TOKEN_INIT),
-            AdminOperation.TOKEN_INIT,
-            List.of(AdminOperation.TOKEN_CREATE, AdminOperation.TOKEN_DESTROY),
-            AdminOperation.TOKEN_FORCE_INIT,
-            List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_DESTROY),
-            AdminOperation.TOKEN_DESTROY,
-            List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT),
-            AdminOperation.KEY_IMPORT,
-            List.of(AdminOperation.KEY_GENERATE),
-            AdminOperation.KEY_DEACTIVATE,
-            List.of(AdminOperation.KEY_SUSPEND, AdminOperation.KEY_COMPROMISE),
-            AdminOperation.KEY_COMPROMISE,
-            List.of(AdminOperation.KEY_SUSPEND, AdminOperation.KEY_DEACTIVATE),
-            AdminOperation.PROVIDER_REMOVE,
-            List.of(AdminOperation.ROLE_REVOKE));
+    private static final Map<AdminOperation, List<AdminOperation>> SAME_EFFECT = Map.ofEntries(
+            Map.entry(AdminOperation.TOKEN_CREATE, List.of(AdminOperation.TOKEN_INIT)),
+            Map.entry(AdminOperation.TOKEN_INIT, List.of(AdminOperation.TOKEN_CREATE, AdminOperation.TOKEN_DESTROY)),
+            Map.entry(
+                    AdminOperation.TOKEN_FORCE_INIT, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_DESTROY)),
+            Map.entry(
+                    AdminOperation.TOKEN_DESTROY, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT)),
+            Map.entry(AdminOperation.KEY_IMPORT, List.of(AdminOperation.KEY_GENERATE)),
+            Map.entry(
+                    AdminOperation.KEY_DEACTIVATE, List.of(AdminOperation.KEY_SUSPEND, AdminOperation.KEY_COMPROMISE)),
+            Map.entry(
+                    AdminOperation.KEY_COMPROMISE, List.of(AdminOperation.KEY_SUSPEND, AdminOperation.KEY_DEACTIVATE)),
+            Map.entry(AdminOperation.KEY_LIMIT_SET, List.of(AdminOperation.KEY_LIMIT_REMOVE)),
+            Map.entry(AdminOperation.KEY_LIMIT_REMOVE, List.of(AdminOperation.KEY_LIMIT_SET)),
+            Map.entry(AdminOperation.PROVIDER_REMOVE, List.of(AdminOperation.ROLE_REVOKE)));
 
     private SeparationOfDuties() {}
 

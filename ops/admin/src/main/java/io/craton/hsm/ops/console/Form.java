@@ -140,7 +140,7 @@ final class Form implements AutoCloseable {
                     first = false;
                     quote(name.getBytes(StandardCharsets.UTF_8), out);
                     out.write(':');
-                    if (plain.contains(name) && text(name).matches("true|false|\\d{1,9}")) {
+                    if (plain.contains(name) && text(name).matches("true|false|\\d{1,18}")) {
                         out.writeBytes(value);
                     } else {
                         quote(value, out);

@@ -31,6 +31,13 @@ final class KeyForms implements Area {
             .with("pem", "key");
     private static final Change CSR = Change.of(KEY + "/csr", AdminOperation.KEY_CSR, KEY + "?view=certificates", "")
             .with("subject", "names");
+    private static final Change SET_LIMIT = Change.of(
+                    KEY + "/limits", AdminOperation.KEY_LIMIT_SET, KEY + "?view=limits", "Limit set.")
+            .with(
+                    List.of("operation", "total", "perDay", "used", "usedToday"),
+                    List.of("total", "perDay", "used", "usedToday"));
+    private static final Change REMOVE_LIMIT =
+            Change.of(KEY + "/limits/remove", AdminOperation.KEY_LIMIT_REMOVE, KEY + "?view=limits", "Limit removed.");
     private static final Change DESTROY =
             Change.of(KEY + "/destroy", AdminOperation.OBJECT_DESTROY, KEYS, "Destroyed.");
     private static final Change REMOVE_CERTIFICATE = Change.of(
@@ -71,6 +78,8 @@ final class KeyForms implements Area {
         inToken(routes, REMOVE_CERTIFICATE, (request, path) -> REMOVE_CERTIFICATE.make(api, request, path));
         inToken(routes, CSR, this::csr);
         STATES.forEach(change -> inToken(routes, change, (request, path) -> change.make(api, request, path)));
+        inToken(routes, SET_LIMIT, (request, path) -> SET_LIMIT.make(api, request, path));
+        inToken(routes, REMOVE_LIMIT, this::removeLimit);
         inToken(routes, DESTROY, this::destroy);
     }
 
@@ -141,6 +150,18 @@ final class KeyForms implements Area {
                                 "back",
                                 "/slots/" + slot + "/keys/" + key + "?view=certificates"))))
                 .orElseGet(() -> CSR.result(reply, path));
+    }
+
+    private FormResult removeLimit(SignedInRequest request, Map<String, String> path) {
+        Map<String, String> query = Map.of(
+                "operation",
+                request.form().text("operation"),
+                "period",
+                request.form().text("period"));
+        Map<String, String> variables = new HashMap<>(path);
+        variables.remove("slot");
+        return REMOVE_LIMIT.result(
+                api.ask(request.caller(), REMOVE_LIMIT.operation(), variables, query, new byte[0]), path);
     }
 
     /** Destroys the objects that the page listed, not those that belong to the key by now. */

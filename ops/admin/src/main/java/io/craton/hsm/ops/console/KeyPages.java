@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.ops.api.Cursor;
@@ -188,10 +190,28 @@ final class KeyPages implements Area {
                         Map.of(
                                 "details",
                                 details,
+                                "limits",
+                                limits(request, parameters, token),
                                 "loggedIn",
                                 token.loggedIn(),
                                 "view",
                                 parameters.queryParam("view").orElse(""))));
+    }
+
+    /** The usage limits, or an object with the {@code refusal}. Only their own view reads them, because that recalls blocks. */
+    private JsonNode limits(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
+        if (!parameters.queryParam("view").equals(Optional.of("limits"))) {
+            return MissingNode.getInstance();
+        }
+        Reply reply = api.get(
+                request.caller(),
+                AdminOperation.KEY_LIMIT_SHOW,
+                Map.of(AdminOperation.TOKEN_SESSION, token.tokenSession(), "key", parameters.pathParam("key")),
+                Map.of());
+        return reply.answer()
+                .orElseGet(() -> JsonNodeFactory.instance
+                        .objectNode()
+                        .put("refusal", reply instanceof Reply.Refused it ? it.detail() : ""));
     }
 
     private boolean hasEnded(SignedInRequest request, ConsoleSession.OpenToken token) {

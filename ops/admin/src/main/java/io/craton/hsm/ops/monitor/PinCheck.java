@@ -6,7 +6,9 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.actors.admin.TokenDetails.PinStatus;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.ops.alerts.AlertKind;
 import java.time.Duration;
 import java.util.List;
@@ -17,9 +19,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds locked PINs. Asks the leaders of the tokens only after a change, so an idle node does not. Not thread-safe. */
+/** Finds locked PINs, and keys at their usage limits. Asks the leaders of the tokens only after a change, so an idle node does not. Not thread-safe. */
 final class PinCheck {
     /** Limits the work on a busy cluster, where tokens change all the time. */
     static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
@@ -51,7 +54,7 @@ final class PinCheck {
         PinStatus unknown = new PinStatus(0, List.of());
         Outcome<TokenDetails> token = admin.tokenManager().isAvailable()
                 ? admin.tokenManager().inspect(slot, deadline)
-                : admin.token(slot, deadline).map(it -> new TokenDetails(it, 0, unknown, unknown));
+                : admin.token(slot, deadline).map(it -> new TokenDetails(it, 0, unknown, unknown, LimitWarnings.NONE));
         return token instanceof Outcome.Done<TokenDetails>(TokenDetails details)
                 ? Optional.of(details)
                 : Optional.empty();
@@ -87,12 +90,31 @@ final class PinCheck {
         TokenView view = token.description().view();
         String slot = "slot " + view.slot().value();
         String subject = view.label().isBlank() ? slot : view.label().strip();
-        return Stream.of(
+        Stream<Finding> pins = Stream.of(
                         lockedFor(view.userPin(), token.userPin()).map(who -> "user PIN in " + slot + who),
                         lockedFor(view.soPin(), token.soPin()).map(who -> "SO PIN in " + slot + who))
                 .flatMap(Optional::stream)
-                .map(text -> Finding.shared(AlertKind.PIN_LOCKED, subject, "The " + text + "."))
+                .map(text -> Finding.shared(AlertKind.PIN_LOCKED, subject, "The " + text + "."));
+        return Stream.concat(
+                        pins,
+                        limitDetail(token.limits(), slot)
+                                .map(text -> Finding.shared(AlertKind.KEY_USAGE_LIMIT, subject, text))
+                                .stream())
                 .toList();
+    }
+
+    private static Optional<String> limitDetail(LimitWarnings warnings, String slot) {
+        String text = keys("Blocked by a restore in " + slot, warnings.blocked())
+                + keys("At 90 % of a limit or more in " + slot, warnings.nearlyUsedUp());
+        return text.isEmpty() ? Optional.empty() : Optional.of(text.strip());
+    }
+
+    private static String keys(String what, List<ObjectHandle> keys) {
+        String handles =
+                keys.stream().map(key -> Long.toUnsignedString(key.value())).collect(Collectors.joining(", "));
+        return keys.isEmpty()
+                ? ""
+                : what + ": handle " + handles + (keys.size() == LimitWarnings.MAX_KEYS ? " and perhaps more. " : ". ");
     }
 
     private static Optional<String> lockedFor(PinStanding standing, PinStatus status) {

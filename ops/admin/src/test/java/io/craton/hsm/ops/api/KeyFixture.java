@@ -53,6 +53,7 @@ public final class KeyFixture implements AutoCloseable {
                     new TokenSessionResource(fixture, fixture.sessions).routes(),
                     new ObjectResource(fixture, fixture.sessions).routes(),
                     new KeyResource(fixture, fixture.sessions).routes(),
+                    new KeyLimitResource(fixture, fixture.sessions).routes(),
                     new KeyDetailResource(fixture, fixture.sessions, false).routes(),
                     new KeyImportResource(fixture, fixture.sessions).routes(),
                     new KeyStateResource(fixture).routes(),
@@ -88,6 +89,16 @@ public final class KeyFixture implements AutoCloseable {
         return operation.method().hasBody()
                 ? api.ask(caller, operation, path, Map.of(), json(fields))
                 : api.ask(caller, operation, path, fields, new byte[0]);
+    }
+
+    /** Like {@link #call}, for a body with numbers. */
+    public Reply post(AdminOperation operation, String key, String json) {
+        return api.ask(
+                caller,
+                operation,
+                Map.of(AdminOperation.TOKEN_SESSION, session, "key", key),
+                Map.of(),
+                json.getBytes(StandardCharsets.UTF_8));
     }
 
     public String generate(String type, String label) {

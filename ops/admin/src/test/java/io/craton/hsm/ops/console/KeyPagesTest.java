@@ -92,6 +92,25 @@ class KeyPagesTest {
         assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains("Key not found");
     }
 
+    @Test
+    void setsShowsAndRemovesAUsageLimit() {
+        String key = keys.generate("ec", "tls");
+        Map<String, String> view = Map.of("view", "limits");
+        open();
+        assertThat(page("/slots/{slot}/keys/{key}", key, view)).contains("No usage limits", "Set limit");
+
+        assertThat(post("/slots/{slot}/keys/{key}/limits", "0", key, "operation=sign&total=2&perDay=5000000000"))
+                .isInstanceOf(FormResult.Done.class);
+        keys.sign("web", key, Mechanism.ECDSA, 3);
+        assertThat(page("/slots/{slot}/keys/{key}", key, view)).contains("sign, in total", "Reached");
+
+        assertThat(post("/slots/{slot}/keys/{key}/limits/remove", "0", key, "operation=sign&period=total"))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(page("/slots/{slot}/keys/{key}", key, view))
+                .contains("sign, per day")
+                .doesNotContain("Reached");
+    }
+
     private void open() {
         assertThat(post("/slots/{slot}/open", "0", "", "pin=1234")).isInstanceOf(FormResult.Done.class);
     }

@@ -10,6 +10,7 @@ import io.craton.hsm.actors.admin.NodeDescription.Role;
 import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.AlertKind;
@@ -160,7 +161,7 @@ class ChecksTest {
         TokenView view = new TokenView(
                 new SlotId(0), true, "payments", "0", true, PinStanding.COUNT_LOW, soPin, 0, 0, 1, 4, 64, 0);
         TokenDetails.PinStatus status = new TokenDetails.PinStatus(1, List.of());
-        return new TokenDetails(new TokenDescription(view, 0, 0, 0, 0, 0, 0), 0, status, status);
+        return new TokenDetails(new TokenDescription(view, 0, 0, 0, 0, 0, 0), 0, status, status, LimitWarnings.NONE);
     }
 
     @Test

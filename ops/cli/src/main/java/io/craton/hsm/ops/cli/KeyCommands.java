@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
             KeyCommands.PublicKey.class,
             KeyCommands.Certificates.class,
             KeyCommands.Csr.class,
+            KeyLimitCommands.class,
             ObjectCommands.Generate.class,
             KeyImportCommand.class,
             KeyStateCommands.Show.class,

@@ -109,6 +109,7 @@ final class AlertTriggers {
                 new Caused(victim, replace(configuration.tls().privateKey(), "not a key\n"));
             case PIN_LOCKED -> new Caused(cluster.token(), sendWrongPins(5));
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
+            case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
             case NODE_DRAINED -> new Caused(victim, drain());
             // These need a schedule with a short interval, and a short age.
@@ -130,6 +131,13 @@ final class AlertTriggers {
     private Repair pause(String... nodes) {
         List.of(nodes).forEach(node -> cluster.signal(node, "STOP"));
         return cluster::repair;
+    }
+
+    private Repair useUpKey() {
+        String login = " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
+        admin.done("key generate --type ec --label used-up" + login);
+        admin.done("key limit set used-up --operation sign --total 10 --used 9 --yes" + login);
+        return () -> admin.done("key destroy used-up --yes" + login);
     }
 
     private Repair drain() {

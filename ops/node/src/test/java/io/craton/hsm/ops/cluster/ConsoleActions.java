@@ -39,6 +39,8 @@ final class ConsoleActions {
             entry("/slots/*/keys/*/activate", AdminOperation.KEY_ACTIVATE),
             entry("/slots/*/keys/*/deactivate", AdminOperation.KEY_DEACTIVATE),
             entry("/slots/*/keys/*/compromise", AdminOperation.KEY_COMPROMISE),
+            entry("/slots/*/keys/*/limits", AdminOperation.KEY_LIMIT_SET),
+            entry("/slots/*/keys/*/limits/remove", AdminOperation.KEY_LIMIT_REMOVE),
             entry("/slots/*/keys/*(/certificates/*)?/destroy", AdminOperation.OBJECT_DESTROY),
             entry("/applications", AdminOperation.APPLICATION_CREATE),
             entry("/applications/*/(settings|credentials|credentials/remove)", AdminOperation.APPLICATION_SET),

@@ -206,16 +206,16 @@ class DisasterIT {
     }
 
     /** Copies the backup elsewhere, as an operator would. */
-    private static Path kept(TestCluster cluster, ApiClient.Reply made) throws IOException {
+    static Path kept(TestCluster cluster, ApiClient.Reply made) throws IOException {
         Path file = Path.of(made.at("/file").asText());
         return Files.copy(file, cluster.home().resolve("kept.backup"));
     }
 
-    private static String configuration(TestCluster cluster, String node) {
+    static String configuration(TestCluster cluster, String node) {
         return cluster.home().resolve(node).resolve("node.conf").toString();
     }
 
-    private static void rename(TestCluster cluster, String node, String name) {
+    static void rename(TestCluster cluster, String node, String name) {
         try (Stream<String> lines = Files.lines(Path.of(configuration(cluster, node)))) {
             List<String> renamed = lines.map(line -> line.startsWith("  name = ") ? "  name = " + name : line)
                     .toList();

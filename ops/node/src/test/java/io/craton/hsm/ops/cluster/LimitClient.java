@@ -1,0 +1,39 @@
+package io.craton.hsm.ops.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs {@code p11_limits.c} on the token of a cluster. */
+record LimitClient(TestCluster cluster, Path directory) {
+    /** A call that the library repeats after a timeout counts twice, which a slow machine must not cause. */
+    private static final String PATIENT = "\nattempt_timeout_ms = 60000\ncall_timeout_ms = 120000\n";
+
+    LoopClient start(Path configuration, Object... arguments) throws IOException {
+        Path patient = Files.writeString(
+                Files.createTempFile(directory, "client", ".conf"),
+                Files.readString(configuration).replaceAll("(?m)^(attempt|call)_timeout_ms.*$", "") + PATIENT);
+        ProcessBuilder program = new ProcessBuilder(Stream.concat(
+                        Stream.of(cluster.compile("p11_limits"), cluster.module(), cluster.slot(), cluster.pinFile()),
+                        Stream.of(arguments))
+                .map(Object::toString)
+                .toList());
+        program.environment().put("CRATON_HSM_CONFIG", patient.toString());
+        return LoopClient.start(program, directory);
+    }
+
+    List<String> run(String node, Object... arguments) throws IOException {
+        return start(cluster.clientConfiguration(node), arguments).lines();
+    }
+
+    /** Returns the number of signatures that it got. */
+    long sign(String node, String label, int times) throws IOException {
+        return signatures(run(node, "sign", label, times));
+    }
+
+    static long signatures(List<String> lines) {
+        return lines.stream().filter("signed"::equals).count();
+    }
+}
