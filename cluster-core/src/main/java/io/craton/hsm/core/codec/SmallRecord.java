@@ -1,5 +1,6 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.Octets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -32,6 +33,18 @@ public final class SmallRecord {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
+    }
+
+    /** Writes the length (two bytes) and the bytes. */
+    public static void writeOctets(DataOutputStream out, Octets value) throws IOException {
+        out.writeShort((int) Check.within(0, 0xffff, value.length(), "length of a field"));
+        out.write(value.toByteArray());
+    }
+
+    public static Octets readOctets(DataInputStream in) throws IOException {
+        byte[] bytes = new byte[in.readUnsignedShort()];
+        in.readFully(bytes);
+        return Octets.wrap(bytes);
     }
 
     /** @throws CorruptRecordException if the version or length is wrong, or {@code fields} rejects the record */

@@ -1,6 +1,8 @@
 package io.craton.hsm.crypto.seal;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.keyring.KeyProtection;
+import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +46,11 @@ public final class ClusterKey implements AutoCloseable {
      */
     private List<RootKey> dropped = List.of();
 
+    /** What this node writes the file with. Changed only while holding this object's monitor. */
+    private volatile KeyProtection protection = KeyProtection.NONE;
+
+    private volatile KeyDevice.Finder devices = KeyDevice.Finder.NONE;
+
     private ClusterKey(@Nullable KeyRingFile file, @Nullable ProvidedKeys provided, KeyRing ring) {
         this.file = file;
         this.provided = provided;
@@ -80,12 +87,30 @@ public final class ClusterKey implements AutoCloseable {
      * @throws ClusterKeyException as {@link #load(Path)} does, or if the file lacks the active key
      */
     public static ClusterKey load(Path keyFile, Path dataDirectory) {
+        return load(keyFile, dataDirectory, Optional.empty(), KeyDevice.Finder.NONE);
+    }
+
+    /**
+     * As {@link #load(Path, Path)}, for a file that may be protected.
+     *
+     * @param opened required for a protected file; the caller keeps ownership
+     */
+    public static ClusterKey load(
+            Path keyFile, Path dataDirectory, Optional<OpenKeyFile> opened, KeyDevice.Finder devices) {
         KeyRingFile file = new KeyRingFile(keyFile);
-        return load(file, dataDirectory, file.isReplaceable());
+        KeyRingFile.Contents contents = file.read(opened.map(OpenKeyFile::ring));
+        ClusterKey key = load(file, contents, dataDirectory, file.isReplaceable());
+        key.protection = contents.protection();
+        key.devices = devices;
+        return key;
     }
 
     static ClusterKey load(KeyRingFile file, Path dataDirectory, boolean isReplaceable) {
-        KeyRingFile.Contents contents = file.read();
+        return load(file, file.read(), dataDirectory, isReplaceable);
+    }
+
+    private static ClusterKey load(
+            KeyRingFile file, KeyRingFile.Contents contents, Path dataDirectory, boolean isReplaceable) {
         ProvidedKeys provided = new ProvidedKeys(file, dataDirectory);
         if (isReplaceable && !contents.hasNextKey()) {
             provided.forget();
@@ -104,6 +129,10 @@ public final class ClusterKey implements AutoCloseable {
 
     /** The key that the operator has appended to the key file, sealed for distribution; empty if none is new. */
     public synchronized Optional<SealedKey> sealNextKey() {
+        if (provided != null && !protection.isPlain()) {
+            throw new ClusterKeyException("a protected key file cannot get a new key while it is read-only;"
+                    + " move it to a writable directory on every node");
+        }
         return provided == null ? Optional.empty() : provided.sealNextKey(ring, this);
     }
 
@@ -227,10 +256,77 @@ public final class ClusterKey implements AutoCloseable {
             return;
         }
         ring = target.locked(() -> {
-            KeyRing changed = next.apply(ring.withAll(target.read().ring()));
-            target.write(changed);
+            KeyRingFile.Contents found = readAgain(target);
+            if (found.protection().generation() > protection.generation()) {
+                protection = found.protection();
+            }
+            KeyRing changed = next.apply(ring.withAll(found.ring()));
+            target.write(changed, protection, devices);
             return changed;
         });
+    }
+
+    /** Someone who can only write the file must not be able to slip in a key, which would then open it. */
+    private KeyRingFile.Contents readAgain(KeyRingFile target) throws IOException {
+        KeyRingFile.Contents found = target.read(Optional.of(ring));
+        if (!protection.isPlain() && found.protection().isPlain()) {
+            found.ring().close();
+            throw new IOException("cluster key file " + target.path() + " is no longer protected");
+        }
+        return found;
+    }
+
+    /** The protection that this node has found in its file at the start, or has applied since. */
+    public KeyProtection protection() {
+        return protection;
+    }
+
+    /**
+     * Rewrites the key file with a protection. Does nothing if the file has it, and its device opens it.
+     *
+     * @return whether the file was rewritten
+     * @throws IOException if the file cannot be written, or the device fails; the file is then unchanged
+     */
+    public synchronized boolean protect(KeyProtection wanted) throws IOException {
+        KeyRingFile target = file;
+        if (target == null) {
+            if (wanted.isMetBy(protection)) {
+                return false;
+            }
+            throw new IOException("its cluster key file is read-only, or has a key appended to it");
+        }
+        boolean isRewritten = target.locked(() -> rewrite(target, wanted));
+        protection = wanted;
+        return isRewritten;
+    }
+
+    private boolean rewrite(KeyRingFile target, KeyProtection wanted) throws IOException {
+        KeyRingFile.Contents found = target.read(Optional.of(ring));
+        try (KeyRing keys = found.ring()) {
+            if (wanted.isMetBy(found.protection()) && (!wanted.method().usesDevice() || deviceOpens(target))) {
+                return false;
+            }
+            // Keys in a plain file that replaced a protected one may be anyone's.
+            boolean isTrusted = protection.isPlain() || !found.protection().isPlain();
+            target.write(isTrusted ? keys : ring, wanted, devices);
+            return true;
+        }
+    }
+
+    private boolean deviceOpens(KeyRingFile target) {
+        try (OpenKeyFile _ = target.readProtected().orElseThrow().openWithDevice(devices)) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * The file key for the {@linkplain ProtectedKeyFile#challenges challenges} of a protected file. It unseals the node
+     * that has this file. Empty if the file has no key of this ring.
+     */
+    public Optional<Secret> answer(List<Octets> challenges) {
+        return ProtectedKeyFile.answer(ring, challenges);
     }
 
     /** The prefix of every blob for this purpose that is sealed under the active key and includes its ID. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.crypto.seal;
 
+import io.craton.hsm.core.keyring.ProtectionMethod;
 import java.io.IOException;
 
 /**
@@ -9,6 +10,17 @@ import java.io.IOException;
  */
 public interface KeyDevice {
     int MAX_BLOB_BYTES = 8192;
+
+    /** The devices of a node. */
+    @FunctionalInterface
+    interface Finder {
+        Finder NONE = method -> {
+            throw new IOException("this node has no device for " + method.word());
+        };
+
+        /** @throws IOException if the node has no such device */
+        KeyDevice of(ProtectionMethod method) throws IOException;
+    }
 
     /**
      * @param key 32 bytes, which the caller wipes

@@ -1,5 +1,7 @@
 package io.craton.hsm.crypto.seal;
 
+import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
  * active key (1) | 32-byte keys, oldest first. After a key has been removed, the file has a different magic, and the
  * keys are followed by the ID (8) and derived MAC key (32) of each removed key, for verifying its proofs. The file is
  * replaced atomically. An operator may append the 32 bytes of the next key to either form ({@link ProvidedKeys}).
+ * A {@link ProtectedKeyFile} contains the ring in encrypted form.
  */
 final class KeyRingFile {
     private static final byte[] MAGIC = "CRATKEY1".getBytes(StandardCharsets.US_ASCII);
@@ -32,7 +35,7 @@ final class KeyRingFile {
             HEADER_BYTES + KeyRing.MAX_KEYS * ClusterKey.BYTES + KeyRing.MAX_RETIRED_MAC_KEYS * RetiredMacKey.BYTES;
 
     /** @param hasNextKey whether the last key of the ring was appended by the operator */
-    record Contents(KeyRing ring, boolean hasNextKey) {}
+    record Contents(KeyRing ring, boolean hasNextKey, KeyProtection protection) {}
 
     private final Path file;
 
@@ -61,6 +64,41 @@ final class KeyRingFile {
      * @throws ClusterKeyException if the file is unreadable, has neither format, or is accessible to other users
      */
     Contents read() {
+        return read(Optional.empty());
+    }
+
+    /** As {@link #read()}, but also reads a protected file that has one of the {@code known} keys. */
+    Contents read(Optional<KeyRing> known) {
+        byte[] content = content();
+        if (!ProtectedKeyFile.isProtected(content)) {
+            return parsed(content);
+        }
+        ProtectedKeyFile found = parsedProtected(content);
+        KeyRing ring = known.flatMap(found::decryptWith)
+                .orElseThrow(() -> new ClusterKeyException("cluster key file " + file + " is protected ("
+                        + found.protection().method().word() + "), and "
+                        + (known.isEmpty() ? "has not been unsealed" : "is damaged or has none of this node's keys")));
+        return new Contents(ring, false, found.protection());
+    }
+
+    Optional<ProtectedKeyFile> readProtected() {
+        byte[] content = content();
+        try {
+            return ProtectedKeyFile.isProtected(content) ? Optional.of(parsedProtected(content)) : Optional.empty();
+        } finally {
+            Secrets.wipe(content);
+        }
+    }
+
+    private ProtectedKeyFile parsedProtected(byte[] content) {
+        try {
+            return ProtectedKeyFile.parse(content);
+        } catch (CorruptRecordException e) {
+            throw new ClusterKeyException("cluster key file " + file + " is damaged (" + e.getMessage() + ")", e);
+        }
+    }
+
+    private byte[] content() {
         try {
             Optional<String> exposure = SecretFile.exposure(file);
             if (exposure.isPresent()) {
@@ -68,7 +106,7 @@ final class KeyRingFile {
             }
             try (InputStream in = Files.newInputStream(file)) {
                 // Read one byte past the limit to detect an oversized file without reading all of it.
-                return parsed(in.readNBytes(MAX_BYTES + ClusterKey.BYTES + 1));
+                return in.readNBytes(ProtectedKeyFile.MAX_BYTES + 1);
             }
         } catch (NoSuchFileException e) {
             throw new ClusterKeyException("there is no cluster key file " + file, e);
@@ -77,23 +115,28 @@ final class KeyRingFile {
         }
     }
 
-    private Contents parsed(byte[] content) throws IOException {
+    private Contents parsed(byte[] content) {
         byte[] present = Arrays.copyOf(content, Math.max(0, content.length - ClusterKey.BYTES));
         try {
             if (isKeyOrRing(content)) {
-                return new Contents(ring(content), false);
+                return new Contents(ring(content), false, KeyProtection.NONE);
             }
             if (!hasNextKey(content)) {
                 throw new ClusterKeyException("cluster key file " + file + " does not have exactly " + ClusterKey.BYTES
-                        + " bytes (" + Files.size(file) + ") and is not a key ring written by a node");
+                        + " bytes (" + file.toFile().length() + ") and is not a key ring written by a node");
             }
             KeyRing ring = ring(present);
             KeyRing withNext = ring.with(RootKey.of(Arrays.copyOfRange(content, present.length, content.length)));
-            return new Contents(withNext, withNext.keys().size() > ring.keys().size());
+            return new Contents(withNext, withNext.keys().size() > ring.keys().size(), KeyProtection.NONE);
         } finally {
             Secrets.wipe(present);
             Secrets.wipe(content);
         }
+    }
+
+    /** Empty if this is not the result of {@link #encode}. */
+    static Optional<KeyRing> decode(byte[] content) {
+        return isRing(content) ? Optional.of(ring(content)) : Optional.empty();
     }
 
     private static KeyRing ring(byte[] content) {
@@ -156,17 +199,29 @@ final class KeyRingFile {
     }
 
     /** Writes the ring with mode 0600 and syncs it to disk. Call only inside {@link #locked}. */
-    void write(KeyRing ring) throws IOException {
-        byte[] content = new byte
-                [HEADER_BYTES
-                        + ring.keys().size() * ClusterKey.BYTES
-                        + ring.retiredMacKeys().size() * RetiredMacKey.BYTES];
+    void write(KeyRing ring, KeyProtection protection, KeyDevice.Finder devices) throws IOException {
+        if (!protection.isPlain() && Files.isSymbolicLink(file)) {
+            throw new IOException("cluster key file " + file + " is a link, and its target would keep the key;"
+                    + " set cluster.key-file to the file itself");
+        }
+        byte[] content = protection.isPlain()
+                ? encode(ring)
+                : ProtectedKeyFile.of(ring, protection, devices).bytes();
         try {
-            fill(ByteBuffer.wrap(content), ring);
             AtomicFile.replace(file, content);
         } finally {
             Secrets.wipe(content);
         }
+    }
+
+    /** The plain form, which the caller wipes. */
+    static byte[] encode(KeyRing ring) {
+        byte[] content = new byte
+                [HEADER_BYTES
+                        + ring.keys().size() * ClusterKey.BYTES
+                        + ring.retiredMacKeys().size() * RetiredMacKey.BYTES];
+        fill(ByteBuffer.wrap(content), ring);
+        return content;
     }
 
     private static void fill(ByteBuffer target, KeyRing ring) {

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.config;
 
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.ClusterKeyException;
+import io.craton.hsm.crypto.seal.ProtectedKeyFile;
 import io.craton.hsm.crypto.seal.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -92,10 +94,13 @@ public final class FileChecks {
         try {
             long bytes = Files.size(file);
             return ClusterKey.isFileLength(bytes)
+                            || ProtectedKeyFile.read(file).isPresent()
                             || (ClusterKey.isFileLength(bytes - ClusterKey.BYTES) && hasNextKey(file))
                     ? Optional.empty()
                     : Optional.of("expected exactly " + ClusterKey.BYTES + " random bytes, found " + bytes
                             + " bytes in " + file);
+        } catch (ClusterKeyException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return Optional.of("cannot read " + file + ": " + e.getMessage());
         }
