@@ -118,6 +118,27 @@ public enum AdminOperation {
             CHANGE_CLUSTER_KEY,
             "Delete the old cluster keys once no data depends on them",
             Trait.APPROVAL),
+    CLUSTER_KEY_PROTECTION_SHOW(
+            "cluster-key.show-protection",
+            GET,
+            "/api/v1/cluster/key/protection",
+            VIEW_STATUS,
+            "Show how each node protects its cluster key file"),
+    CLUSTER_KEY_PROTECT(
+            "cluster-key.protect",
+            POST,
+            "/api/v1/cluster/key/protection",
+            CHANGE_CLUSTER_KEY,
+            "Change how the nodes protect their cluster key files",
+            Trait.APPROVAL,
+            Trait.SECRET),
+    UNSEAL(
+            "cluster-key.unseal",
+            POST,
+            "/api/v1/cluster/unseal",
+            null,
+            "Submit the passphrase or a share to unseal the nodes",
+            Trait.SECRET),
     NODE_SHOW(
             "node.show",
             GET,

@@ -2,6 +2,7 @@ package io.craton.hsm.crypto.seal;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.keyring.KeyProtection;
+import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.io.IOException;
@@ -293,11 +294,26 @@ public final class ClusterKey implements AutoCloseable {
             if (wanted.isMetBy(protection)) {
                 return false;
             }
-            throw new IOException("its cluster key file is read-only, or has a key appended to it");
+            throw notWritable();
         }
         boolean isRewritten = target.locked(() -> rewrite(target, wanted));
         protection = wanted;
         return isRewritten;
+    }
+
+    /** Checks that {@link #protect} could use a method, without changing anything. */
+    public void requireProtectable(ProtectionMethod method) throws IOException {
+        if (file == null) {
+            throw notWritable();
+        }
+        if (method.usesDevice()) {
+            ProtectedKeyFile.test(devices.of(method));
+        }
+    }
+
+    private static IOException notWritable() {
+        return new IOException("its cluster key file is read-only, or has a key appended to it;"
+                + " set cluster.key-file to a copy in a writable directory");
     }
 
     private boolean rewrite(KeyRingFile target, KeyProtection wanted) throws IOException {

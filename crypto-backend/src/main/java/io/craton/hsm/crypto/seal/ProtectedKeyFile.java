@@ -124,7 +124,7 @@ public final class ProtectedKeyFile {
     }
 
     /** Checks that a device can protect a file. */
-    public static void test(KeyDevice device) throws IOException {
+    static void test(KeyDevice device) throws IOException {
         try (Secret key = SecretMemory.ofProcess().take(Jca.random(ClusterKey.BYTES))) {
             var _ = wrap(key, device);
         }

@@ -1,0 +1,52 @@
+package io.craton.hsm.ops.keyring.unseal;
+
+import io.craton.hsm.actors.system.NodeAddress;
+import io.craton.hsm.ops.files.PrivateFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The members as a node last knew them, for the time when it is sealed and has no replica open. Each line has the name,
+ * host and actor port of one.
+ */
+public record MemberFile(Path dataDirectory) {
+    private Path path() {
+        return dataDirectory.resolve("unseal-members");
+    }
+
+    public void write(List<NodeAddress> members) throws IOException {
+        PrivateFile.replace(
+                path(),
+                members.stream()
+                        .map(node -> node.name() + " " + node.host() + " " + node.actorPort() + "\n")
+                        .collect(Collectors.joining())
+                        .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Empty if the node has never written the file. */
+    public Optional<List<NodeAddress>> read() throws IOException {
+        if (!Files.exists(path())) {
+            return Optional.empty();
+        }
+        List<NodeAddress> members = new ArrayList<>();
+        for (String line : Files.readAllLines(path())) {
+            String[] fields = line.split(" ", -1);
+            if (!line.matches("\\S+ \\S+ [1-9]\\d{0,4}") || Integer.parseInt(fields[2]) > 65_535) {
+                throw new IOException(path() + " is damaged; delete it, and the node uses cluster.nodes");
+            }
+            members.add(new NodeAddress(fields[0], fields[1], Integer.parseInt(fields[2])));
+        }
+        return Optional.of(members);
+    }
+
+    /** Call when the node founds a new cluster, so that it sends no secret to the former members. */
+    public void delete() throws IOException {
+        Files.deleteIfExists(path());
+    }
+}

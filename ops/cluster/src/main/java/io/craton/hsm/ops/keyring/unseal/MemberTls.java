@@ -1,0 +1,77 @@
+package io.craton.hsm.ops.keyring.unseal;
+
+import io.craton.hsm.actors.system.NodeAddress;
+import io.craton.hsm.actors.system.Roster;
+import io.craton.hsm.core.tls.NodeNames;
+import io.craton.hsm.core.tls.RenewableTls;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.slf4j.LoggerFactory;
+
+/** Mutual TLS between the members of a cluster, for {@link UnsealProtocol}. Thread-safe. */
+record MemberTls(String self, Roster roster, RenewableTls tls) {
+    /** For a whole connection. Nodes that start together are slow. */
+    static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+    List<NodeAddress> others() {
+        return roster.nodes().stream().filter(node -> !node.name().equals(self)).toList();
+    }
+
+    /** Ends every wait on the socket after {@link #TIMEOUT}, however slowly the other side sends. */
+    static Socket withDeadline(Socket socket) {
+        CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> close(socket));
+        return socket;
+    }
+
+    static void close(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(MemberTls.class).debug("cannot close a socket: {}", e.toString());
+        }
+    }
+
+    SSLSocket handshake(Socket socket, boolean isClient) throws IOException {
+        SSLSocket secured =
+                (SSLSocket) tls.context().getSocketFactory().createSocket(socket, null, socket.getPort(), true);
+        secured.setUseClientMode(isClient);
+        SSLParameters parameters = secured.getSSLParameters();
+        parameters.setProtocols(new String[] {"TLSv1.3"});
+        parameters.setApplicationProtocols(new String[] {UnsealProtocol.NAME});
+        parameters.setNeedClientAuth(true);
+        secured.setSSLParameters(parameters);
+        socket.setTcpNoDelay(true);
+        secured.startHandshake();
+        return secured;
+    }
+
+    static boolean speaksProtocol(SSLSocket socket) {
+        return UnsealProtocol.NAME.equals(socket.getApplicationProtocol());
+    }
+
+    /** The other members that the certificate of the other side belongs to. */
+    List<String> membersAt(SSLSocket socket) throws IOException {
+        try {
+            NodeNames names = NodeNames.of((X509Certificate) socket.getSession().getPeerCertificates()[0]);
+            List<NodeNames.Node> all = roster.nodes().stream()
+                    .map(node -> new NodeNames.Node(node.name(), node.host()))
+                    .toList();
+            return others().stream()
+                    .map(NodeAddress::name)
+                    .filter(name -> names.belongTo(name, all))
+                    .toList();
+        } catch (CertificateParsingException e) {
+            throw new IOException("the names in the certificate cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.craton.hsm.ops.keyring.unseal;
+
+import io.craton.hsm.actors.system.NodeAddress;
+import io.craton.hsm.actors.system.Roster;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;
+import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Request;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends requests to the other members, if they are sealed. Every method blocks for a bounded time. Thread-safe. */
+public final class SealedPeers {
+    private static final Logger LOG = LoggerFactory.getLogger(SealedPeers.class);
+    private static final int CONNECT_MILLIS = 2_000;
+
+    /** Gives the file key for the challenges of a key file. */
+    @FunctionalInterface
+    public interface Answerer {
+        Optional<Secret> answer(List<Octets> challenges);
+    }
+
+    private final MemberTls members;
+    private final OperatorTrail trail;
+
+    public SealedPeers(String self, Roster roster, RenewableTls tls, OperatorTrail trail) {
+        this.members = new MemberTls(self, roster, tls);
+        this.trail = trail;
+    }
+
+    MemberTls members() {
+        return members;
+    }
+
+    /** Those of {@code candidates} that are sealed. */
+    public SortedSet<String> sealed(Predicate<String> candidates) {
+        SortedMap<String, Reply> replies = each(candidates, node -> ask(node, new UnsealProtocol.Describe()));
+        replies.values().removeIf(reply -> !reply.isSealed());
+        return new TreeSet<>(replies.keySet());
+    }
+
+    /** The replies of the members that were sealed. Closes the offer. */
+    SortedMap<String, Reply> offer(UnsealProtocol.Offer offer) {
+        try (offer) {
+            return each(_ -> true, node -> ask(node, offer));
+        }
+    }
+
+    /** Unseals those of {@code candidates} that are sealed, and returns those that it could not unseal. */
+    public SortedSet<String> unsealOnly(Predicate<String> candidates, Answerer keys) {
+        SortedMap<String, Reply> replies = unseal(candidates, keys);
+        replies.values().removeIf(reply -> !reply.isSealed());
+        return new TreeSet<>(replies.keySet());
+    }
+
+    /** The last replies of the members that were sealed. */
+    SortedMap<String, Reply> unseal(Predicate<String> candidates, Answerer keys) {
+        return each(
+                candidates,
+                node -> ask(node, new UnsealProtocol.Describe())
+                        .map(reply -> reply.isSealed() ? open(node, reply, keys) : reply));
+    }
+
+    private Reply open(NodeAddress node, Reply sealed, Answerer keys) {
+        Optional<Secret> fileKey = trail.isWritable() ? keys.answer(sealed.challenges()) : Optional.empty();
+        if (fileKey.isEmpty()) {
+            return sealed;
+        }
+        try (UnsealProtocol.Open request = new UnsealProtocol.Open(fileKey.get())) {
+            trail.byItself(Act.of("UnsealPeer", Act.detail("peer", node.name())));
+            LOG.info("unsealing node {}", node.name());
+            return ask(node, request).orElse(sealed);
+        }
+    }
+
+    private SortedMap<String, Reply> each(Predicate<String> candidates, Function<NodeAddress, Optional<Reply>> call) {
+        Map<String, Reply> replies = new ConcurrentHashMap<>();
+        try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
+            members.others().stream()
+                    .filter(node -> candidates.test(node.name()))
+                    .forEach(node ->
+                            calls.execute(() -> call.apply(node).ifPresent(it -> replies.put(node.name(), it))));
+        }
+        return new TreeMap<>(replies);
+    }
+
+    /** Empty if the node is down or running. */
+    private Optional<Reply> ask(NodeAddress node, Request request) {
+        try (Socket socket = MemberTls.withDeadline(new Socket())) {
+            socket.connect(new InetSocketAddress(node.host(), node.actorPort()), CONNECT_MILLIS);
+            try (SSLSocket secured = members.handshake(socket, true)) {
+                if (!MemberTls.speaksProtocol(secured)) {
+                    return Optional.empty();
+                }
+                if (!members.membersAt(secured).contains(node.name())) {
+                    LOG.warn("the certificate at the address of node {} is not that of this node", node.name());
+                    return Optional.empty();
+                }
+                // Unbuffered, so that no buffer keeps a secret.
+                UnsealProtocol.write(new DataOutputStream(secured.getOutputStream()), request);
+                return Optional.of(UnsealProtocol.readReply(new DataInputStream(secured.getInputStream())));
+            }
+        } catch (IOException e) {
+            LOG.debug("node {} does not answer as a sealed node: {}", node.name(), e.toString());
+            return Optional.empty();
+        }
+    }
+}
