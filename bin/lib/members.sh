@@ -16,8 +16,12 @@ as_operator() {
 
 # Waits until node $1 has finished starting. It may be serving, or waiting to be added.
 await_started() {
-    local log=$home/$1/log tries=0
+    local log=$home/$1/log tries=0 hinted=
     until tail -c "+$(($(cat "$log/start-offset") + 1))" "$log/node.log" | grep -q "node $1 of cluster .* started"; do
+        if [ -z "$hinted" ] && grep -q "node $1 is sealed" "$log/node.log"; then
+            hinted=1
+            echo "$1 is sealed: run 'craton-admin unseal --endpoint $(admin_url "$1")' in another terminal" >&2
+        fi
         tries=$((tries + 1))
         [ $tries -le $((START_SECONDS * 5)) ] && [ -n "$(pid_of "$1")" ] || return 1
         sleep 0.2

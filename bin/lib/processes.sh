@@ -97,6 +97,12 @@ await_serving() {
     ask_status --wait $START_SECONDS ${1:+--node "$1"}
 }
 
+# Whether a node waits for a passphrase or shares. Only a protected key file is long, which saves asking the nodes.
+any_sealed() {
+    [ -n "$(find "$home" -maxdepth 2 -name cluster.key -size +4)" ] || return 1
+    [[ $(ask_status -o json || true) == *'"sealed"'* ]]
+}
+
 # Shows the nodes' status, including why any of them is not serving.
 explain_failure() {
     ask_status >&2 || true

@@ -98,6 +98,14 @@ groups:
           summary: "A node is unreachable: {{ $labels.subject }}"
           description: "Run 'craton-hsm status' on the node's machine to find the cause."
           runbook: docs/operate/alerts/node-unreachable.md
+      - alert: CratonNodeSealed
+        expr: craton:alert_start_timestamp_seconds:min{id="node-sealed"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A node is sealed: {{ $labels.subject }}"
+          description: "Submit the passphrase or the shares with 'craton-admin unseal', or repair the node's device."
+          runbook: docs/operate/alerts/node-sealed.md
       - alert: CratonNodeNotServing
         expr: craton:alert_start_timestamp_seconds:min{id="node-not-serving"}
         for: 5m

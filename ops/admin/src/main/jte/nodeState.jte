@@ -1,6 +1,8 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @param JsonNode node
-@if(!node.path("answers").asBoolean())
+@if(node.path("sealed").asBoolean())
+  @template.ui.badge(text = "sealed", tone = "bad")
+@elseif(!node.path("answers").asBoolean())
   @template.ui.badge(text = "unreachable", tone = "bad")
 @elseif(node.path("draining").asBoolean())
   @template.ui.badge(text = "drained", tone = "warn")

@@ -63,6 +63,14 @@ public record ProtectionState(KeyProtection wanted, SortedMap<String, Report> re
                         && report.problem().isEmpty());
     }
 
+    /** Why the node could not apply the wanted protection. */
+    public Optional<String> problemOf(String node) {
+        return Optional.ofNullable(reports.get(node))
+                .filter(report -> report.generation() == wanted.generation())
+                .map(Report::problem)
+                .filter(problem -> !problem.isEmpty());
+    }
+
     /** A node that has never reported counts as having a plain file. */
     public ProtectionMethod methodOf(String node) {
         Report report = reports.get(node);

@@ -6,9 +6,9 @@ import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.hardening.HardeningException;
 import io.craton.hsm.ops.hardening.ProcessHardening;
-import io.craton.hsm.ops.node.ClusteredNode;
 import io.craton.hsm.ops.node.NodeProcess;
 import io.craton.hsm.ops.node.NodeStartException;
+import io.craton.hsm.ops.node.SealedStart;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,7 +59,7 @@ final class NodeCommand extends ConfiguredCommand {
         } catch (HardeningException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
-        run(new NodeProcess(configuration, ClusteredNode::start));
+        run(new NodeProcess(configuration, new SealedStart()));
     }
 
     private static void run(NodeProcess node) throws NodeStartException {

@@ -1,9 +1,11 @@
 package io.craton.hsm.ops;
 
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.node.DisasterRecovery;
 import io.craton.hsm.ops.node.NodeStartException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Recovers a cluster from one node after a majority is permanently lost. */
@@ -21,9 +23,15 @@ final class RecoverCommand extends ConfiguredCommand {
             description = "Perform the recovery. Changes that only the lost nodes had are lost permanently.")
     private boolean acceptLoss;
 
+    @Mixin
+    private UnsealOptions unseal = new UnsealOptions();
+
     @Override
     void run(NodeConfiguration configuration) throws NodeStartException {
-        DisasterRecovery.Result result = new DisasterRecovery(configuration).recover(acceptLoss);
+        DisasterRecovery.Result result;
+        try (KeyFileAccess keyFile = unseal.open(configuration)) {
+            result = new DisasterRecovery(configuration, keyFile).recover(acceptLoss);
+        }
         result.positions().forEach(it -> print(it.group() + ": up to entry " + it.index() + " of term " + it.term()));
         if (acceptLoss) {
             print(configuration.node().name() + " is the only member of "

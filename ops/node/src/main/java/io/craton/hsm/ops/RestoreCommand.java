@@ -2,11 +2,13 @@ package io.craton.hsm.ops;
 
 import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.node.DisasterRecovery;
 import io.craton.hsm.ops.node.FetchedBackup;
 import io.craton.hsm.ops.node.NodeStartException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,6 +37,9 @@ final class RestoreCommand extends ConfiguredCommand {
     @Parameters(paramLabel = "BACKUP", description = "A file created by craton-admin backup create.")
     private Path backup = Path.of("");
 
+    @Mixin
+    private UnsealOptions unseal = new UnsealOptions();
+
     @Override
     void run(NodeConfiguration configuration) throws NodeStartException {
         if (!stored) {
@@ -49,8 +54,11 @@ final class RestoreCommand extends ConfiguredCommand {
     }
 
     private void run(NodeConfiguration configuration, Path file) throws NodeStartException {
-        DisasterRecovery recovery = new DisasterRecovery(configuration);
-        Manifest manifest = check ? recovery.verify(file) : recovery.restore(file);
+        Manifest manifest;
+        try (KeyFileAccess keyFile = unseal.open(configuration)) {
+            DisasterRecovery recovery = new DisasterRecovery(configuration, keyFile);
+            manifest = check ? recovery.verify(file) : recovery.restore(file);
+        }
         print("Backup of " + manifest.cluster() + ", created on " + manifest.node() + " at " + manifest.created()
                 + " by version " + manifest.version() + ": all files are intact.");
         manifest.groups().forEach(it -> print(it.name() + ": up to entry " + it.index() + " of term " + it.term()));

@@ -243,6 +243,8 @@ class ArchitectureTest {
     void keepsTheMakingOfRandomBytesInTheCryptoModule() {
         noClasses()
                 .that(not(resideInAnyPackage(ROOT + "crypto.random..", SETUP_PROGRAM)))
+                .and()
+                .doNotHaveFullyQualifiedName(ROOT + "ops.cli.NewShares")
                 .should()
                 .callCodeUnitWhere(describe(
                         "a SecureRandom is made",

@@ -78,6 +78,13 @@ public enum AlertKind {
             SHORT,
             "A node is unreachable",
             "Run 'craton-hsm status' on the node's machine to find the cause."),
+    NODE_SEALED(
+            "node-sealed",
+            WARNING,
+            NODE,
+            SHORT,
+            "A node is sealed",
+            "Submit the passphrase or the shares with 'craton-admin unseal', or repair the node's device."),
     NODE_NOT_SERVING(
             "node-not-serving",
             WARNING,

@@ -5,6 +5,7 @@ import io.craton.hsm.ops.admin.TrafficHistory;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.api.Route.Text;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.keyring.KeyProtectionService;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,9 @@ public final class Api {
                         new ClusterResource(node, cluster).routes(),
                         new AlertResource(node, configuration.node().name()).routes(),
                         new ClusterKeyResource(node).routes(),
+                        new KeyProtectionResource(node).routes(),
+                        List.<Route<?, ?>>of(
+                                UnsealResource.route(() -> node.keyProtection().map(KeyProtectionService::unsealing))),
                         new NodeResource(node, cluster).routes(),
                         new BackupResource(node).routes(),
                         new AuditResource(node).routes(),

@@ -50,6 +50,6 @@ final class ClusterResource {
 
     private RouteResult<ClusterView> view(AdminService admin) {
         return RouteResult.of(ClusterView.of(
-                clusterName, admin.self(), admin.nodes(), node.alerts().active()));
+                clusterName, admin.self(), admin.nodes(), node.alerts().active(), node.sealedNodes()));
     }
 }

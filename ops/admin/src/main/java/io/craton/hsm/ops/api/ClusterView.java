@@ -68,6 +68,7 @@ public record ClusterView(
 
     /**
      * @param level the feature level of the node's build
+     * @param sealed whether it waits for a passphrase, shares or its device; it then does not answer
      * @param lastContact when it last responded to this node, ISO 8601; absent if it never has
      * @param recovering whether one of its replicas started empty and does not yet vote or count towards the quorum
      * @param leads the groups that it leads
@@ -76,6 +77,7 @@ public record ClusterView(
     public record Node(
             String name,
             boolean answers,
+            boolean sealed,
             @Nullable String lastContact,
             @Nullable String version,
             @Nullable Integer level,
@@ -123,6 +125,12 @@ public record ClusterView(
     public record Backend(String name, String version, boolean usable, String detail) {}
 
     public static ClusterView of(String name, String self, List<NodeAnswer> answers, List<Alert> alerts) {
+        return of(name, self, answers, alerts, Set.of());
+    }
+
+    /** @param sealed the members that are known to be sealed */
+    public static ClusterView of(
+            String name, String self, List<NodeAnswer> answers, List<Alert> alerts, Set<String> sealed) {
         List<NodeDescription> described =
                 answers.stream().flatMap(answer -> description(answer).stream()).toList();
         Map<String, Long> committed = new HashMap<>();
@@ -131,7 +139,7 @@ public record ClusterView(
         List<Group> groups = groups(described, committed);
         FailureTolerance tolerance = tolerance(voters(answers, groups), described, groups);
         List<Node> nodes =
-                answers.stream().map(answer -> node(answer, committed)).toList();
+                answers.stream().map(answer -> node(answer, committed, sealed)).toList();
         return new ClusterView(
                 name,
                 self,
@@ -264,12 +272,13 @@ public record ClusterView(
                 .toList();
     }
 
-    private static Node node(NodeAnswer answer, Map<String, Long> committed) {
+    private static Node node(NodeAnswer answer, Map<String, Long> committed, Set<String> sealed) {
         return switch (answer) {
             case NodeAnswer.Silent(String name, Optional<Instant> lastHeard) ->
                 new Node(
                         name,
                         false,
+                        sealed.contains(name),
                         lastHeard.map(Instant::toString).orElse(null),
                         null,
                         null,
@@ -289,6 +298,7 @@ public record ClusterView(
         return new Node(
                 it.node(),
                 true,
+                false,
                 heard.toString(),
                 it.version(),
                 it.levels().build(),

@@ -33,9 +33,7 @@ final class HealthResource {
                 route(AdminOperation.HEALTH_READY, this::readyAndCaughtUp),
                 route(AdminOperation.HEALTH_QUORUM, HealthResource::quorum),
                 route(AdminOperation.HEALTH_SELF_TEST, HealthResource::selfTest),
-                route(
-                        AdminOperation.HEALTH_SEALED,
-                        _ -> new Health(true, "unsealed: the cluster key was read from its file")),
+                route(AdminOperation.HEALTH_SEALED, _ -> new Health(true, "unsealed: the node has the cluster key")),
                 route(AdminOperation.HEALTH_SAFE_TO_STOP, _ -> safeToStop()));
     }
 

@@ -10,12 +10,14 @@ import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupScheduler;
+import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The API's view of the running node. A service is empty while the node starts or rejoins the cluster. Thread-safe. */
 public interface NodeAccess {
@@ -52,6 +54,16 @@ public interface NodeAccess {
 
     /** The cluster's key and its replacement. */
     Optional<KeyReplacement> keys();
+
+    /** The protection of the cluster key files, and the unsealing of other nodes. */
+    default Optional<KeyProtectionService> keyProtection() {
+        return Optional.empty();
+    }
+
+    /** The members that are known to be sealed. Does not block. */
+    default Set<String> sealedNodes() {
+        return keyProtection().map(KeyProtectionService::sealedNodes).orElse(Set.of());
+    }
 
     /** The active alerts. */
     AlertBoard alerts();

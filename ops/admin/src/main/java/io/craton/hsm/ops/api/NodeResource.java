@@ -52,7 +52,9 @@ final class NodeResource {
     }
 
     private RouteResult<ClusterView.Node> node(AdminService admin, ApiCall<Nothing> call) {
-        return ClusterView.of(clusterName, admin.self(), admin.nodes(), List.of()).nodes().stream()
+        return ClusterView.of(clusterName, admin.self(), admin.nodes(), List.of(), access.sealedNodes())
+                .nodes()
+                .stream()
                 .filter(node -> node.name().equals(call.parameter("node")))
                 .findFirst()
                 .map(RouteResult::of)

@@ -28,6 +28,10 @@ public final class Pin implements AutoCloseable {
         return store.take(bytes);
     }
 
+    int length() {
+        return characters.length;
+    }
+
     /** Returns a copy, which the caller must wipe. */
     char[] copy() {
         return characters.clone();

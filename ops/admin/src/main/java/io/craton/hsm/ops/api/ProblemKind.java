@@ -17,10 +17,13 @@ public enum ProblemKind {
     KEY_REUSED(422, "The idempotency key belongs to another request"),
     REFUSED(422, "Refused by the token"),
     WRONG_PIN(422, "Incorrect PIN"),
+    WRONG_SECRET(422, "Incorrect passphrase or share"),
     PIN_LOCKED(423, "The PIN is locked"),
     TOO_MANY_REQUESTS(429, "Too many requests"),
+    TOO_MANY_ATTEMPTS(429, "Too many attempts"),
     DEFECT(500, "Internal error"),
     UNAVAILABLE(503, "Service unavailable"),
+    SEALED(503, "The node is sealed"),
     FULL(507, "Limit reached");
 
     private final int status;

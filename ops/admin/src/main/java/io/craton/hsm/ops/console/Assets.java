@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.console;
 
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -65,6 +68,21 @@ public final class Assets {
             throw new IllegalArgumentException("unknown asset: " + name);
         }
         return address;
+    }
+
+    void addTo(JavalinConfig config) {
+        config.routes.addHttpHandler(HandlerType.GET, "/assets/{digest}/{name}", this::serve);
+    }
+
+    private void serve(Context context) {
+        Optional<Asset> asset = at(context.path());
+        if (asset.isEmpty()) {
+            Response.text(context, 404, "File not found.");
+            return;
+        }
+        Response.headers(context);
+        context.header("Cache-Control", "public, max-age=31536000, immutable");
+        context.contentType(asset.get().contentType()).result(asset.get().bytes());
     }
 
     Optional<Asset> at(String address) {

@@ -23,6 +23,7 @@ final class ClusterPages implements Area {
     public void addTo(Routes routes) {
         routes.page("/nodes", (request, _) -> nodes(request));
         routes.page("/nodes/certificates", (request, _) -> certificates(request));
+        routes.page("/nodes/cluster-key", (request, _) -> clusterKey(request));
         routes.page("/self-tests", this::selfTests);
         routes.change(Change.of(
                 "/self-tests/run",
@@ -50,6 +51,14 @@ final class ClusterPages implements Area {
                 get(request, AdminOperation.CLUSTER_SHOW),
                 frame,
                 value -> writer.page("nodes.jte", frame, Map.of("cluster", value)));
+    }
+
+    private Page clusterKey(SignedInRequest request) {
+        Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.KEY_PROTECTION);
+        return writer.answered(
+                get(request, AdminOperation.CLUSTER_KEY_PROTECTION_SHOW),
+                frame,
+                value -> writer.page("cluster-key.jte", frame, Map.of("protection", value)));
     }
 
     private Page certificates(SignedInRequest request) {

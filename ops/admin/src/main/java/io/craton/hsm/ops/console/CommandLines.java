@@ -9,6 +9,7 @@ final class CommandLines {
     static final String STATUS = "craton-admin status";
     static final String ALERTS = "craton-admin alerts";
     static final String CLUSTER = "craton-admin cluster status";
+    static final String KEY_PROTECTION = "craton-admin cluster key protection";
     static final String CERTIFICATES = "craton-admin cluster certificates";
     static final String TOKENS = "craton-admin token list";
     static final String MECHANISMS = "craton-admin mechanism list";

@@ -29,6 +29,7 @@ public final class Console implements AutoCloseable {
     private final Routes routes;
     private final ConsoleAuthenticator authenticator;
     private final SignInSteps signIn;
+    private final UnsealPage unseal;
     private final LiveStatus status;
 
     /** Set once, before {@link #start} returns. */
@@ -38,6 +39,7 @@ public final class Console implements AutoCloseable {
         this.assets = assets;
         this.status = new LiveStatus();
         this.writer = new PageWriter(node, cluster, assets);
+        this.unseal = new UnsealPage(api, writer::alone, () -> "");
         this.dashboard = new DashboardPages(api, writer);
         this.routes = Areas.routes(api, writer, dashboard);
         this.authenticator = new ConsoleAuthenticator(gate, node, api);
@@ -70,7 +72,8 @@ public final class Console implements AutoCloseable {
     }
 
     private void add(JavalinConfig config) {
-        config.routes.addHttpHandler(HandlerType.GET, "/assets/{digest}/{name}", this::asset);
+        assets.addTo(config);
+        unseal.addTo(config);
         addSignIn(config);
         config.routes.addHttpHandler(
                 HandlerType.POST,
@@ -112,17 +115,6 @@ public final class Console implements AutoCloseable {
     private void failed(RuntimeException failure, Context context) {
         LOG.error("console request failed: {} {}", context.method(), context.path(), failure);
         Response.text(context, 500, "Internal error. See the node's log for details.");
-    }
-
-    private void asset(Context context) {
-        Optional<Assets.Asset> asset = assets.at(context.path());
-        if (asset.isEmpty()) {
-            Response.text(context, 404, "File not found.");
-            return;
-        }
-        Response.headers(context);
-        context.header("Cache-Control", "public, max-age=31536000, immutable");
-        context.contentType(asset.get().contentType()).result(asset.get().bytes());
     }
 
     /** Automatic polling does not count as activity, so it does not keep the sign-in alive. */

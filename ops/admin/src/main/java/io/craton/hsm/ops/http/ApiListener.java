@@ -13,10 +13,12 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Serves the routes of the API over HTTPS. Thread-safe. */
 public final class ApiListener implements AutoCloseable {
     private static final String ANSWERED = "craton.answered";
+    private static final String SEE_ROUTES = "See /api/v1/openapi.json for all routes.";
 
     private final HttpsServer server;
 
@@ -34,7 +36,28 @@ public final class ApiListener implements AutoCloseable {
             String name, ListenerSettings settings, CallerGate gate, OperatorTrail trail, List<Route<?, ?>> routes)
             throws IOException {
         Dispatcher dispatcher = new Dispatcher(gate, trail);
-        return new ApiListener(HttpsServer.start(name, settings, config -> add(config, dispatcher, routes)));
+        return new ApiListener(HttpsServer.start(name, settings, config -> {
+            add(config, dispatcher, routes);
+            config.routes.error(404, context -> unrouted(context, dispatcher, ProblemKind.NOT_FOUND, SEE_ROUTES));
+            config.routes.error(
+                    405, context -> unrouted(context, dispatcher, ProblemKind.METHOD_NOT_ALLOWED, SEE_ROUTES));
+        }));
+    }
+
+    /** As {@link #start}, for a sealed node. It knows no operators, and answers all other requests with {@code refusal}. */
+    public static ApiListener startSealed(
+            String name,
+            ListenerSettings settings,
+            OperatorTrail trail,
+            List<Route<?, ?>> routes,
+            Supplier<String> refusal)
+            throws IOException {
+        Dispatcher dispatcher = new Dispatcher((_, _) -> CallerGate.Decision.Anonymous.ANONYMOUS, trail);
+        return new ApiListener(HttpsServer.start(name, settings, config -> {
+            add(config, dispatcher, routes);
+            config.routes.error(404, context -> unrouted(context, dispatcher, ProblemKind.SEALED, refusal.get()));
+            config.routes.error(405, context -> unrouted(context, dispatcher, ProblemKind.SEALED, refusal.get()));
+        }));
     }
 
     /** The port that this listener is bound to. */
@@ -47,8 +70,6 @@ public final class ApiListener implements AutoCloseable {
                 HandlerType.findOrCreate(route.method().name()),
                 route.path(),
                 context -> serve(dispatcher, route, context)));
-        config.routes.error(404, context -> unrouted(context, dispatcher, ProblemKind.NOT_FOUND));
-        config.routes.error(405, context -> unrouted(context, dispatcher, ProblemKind.METHOD_NOT_ALLOWED));
     }
 
     private static void serve(Dispatcher dispatcher, Route<?, ?> route, Context context) throws IOException {
@@ -89,9 +110,9 @@ public final class ApiListener implements AutoCloseable {
     }
 
     /** Does not replace a 404 or 405 response that a route produced. */
-    private static void unrouted(Context context, Dispatcher dispatcher, ProblemKind kind) {
+    private static void unrouted(Context context, Dispatcher dispatcher, ProblemKind kind, String detail) {
         if (context.attribute(ANSWERED) == null) {
-            answer(context, dispatcher.unknown(context.ip(), kind, "See /api/v1/openapi.json for all routes."));
+            answer(context, dispatcher.unknown(context.ip(), kind, detail));
         }
     }
 

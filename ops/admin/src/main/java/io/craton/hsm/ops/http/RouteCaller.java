@@ -132,6 +132,11 @@ public final class RouteCaller {
         return ask(caller, operation, Map.of(), query, new byte[0]);
     }
 
+    /** Calls an operation that needs no sign-in. Wipes {@code body}. */
+    public Reply post(UnauthenticatedCaller caller, AdminOperation operation, byte[] body) {
+        return ask(caller, operation, Map.of(), Map.of(), body);
+    }
+
     private static Reply reply(ApiResponse response) {
         try {
             JsonNode value = JSON.readTree(response.body());

@@ -91,6 +91,10 @@ public final class ClusterMetrics {
                     "Whether the node is reachable.",
                     it -> it.node().answers()))
             .with(flag(
+                    "sealed",
+                    "Whether the node waits for a passphrase, shares or its device.",
+                    it -> it.node().sealed()))
+            .with(flag(
                     "serving",
                     "Whether the node serves applications.",
                     it -> Boolean.TRUE.equals(it.node().serving())))

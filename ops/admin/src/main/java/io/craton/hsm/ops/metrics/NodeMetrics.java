@@ -38,6 +38,7 @@ public final class NodeMetrics {
             .with(text("name", "Name of this node.", NodeDescription::node))
             .with(text("version", "Software version of this node.", NodeDescription::version))
             .with(flag("serving", "Whether this node serves applications.", NodeDescription::serving))
+            .with(flag("sealed", "Whether this node waits for a passphrase, shares or its device.", _ -> false))
             .with(flag("draining", "Whether this node is drained.", NodeDescription::draining))
             .with(longGauge(
                     "uptime_seconds", Unit.SECONDS, "Time since the process started.", NodeDescription::uptimeSeconds));

@@ -38,7 +38,8 @@ public final class Snapshot {
         this.self = node.self();
         this.alerts = node.alerts().latest();
         this.cluster = node.admin()
-                .map(admin -> ClusterView.of(readings.clusterName(), admin.self(), admin.lastKnown(), alerts.alerts()));
+                .map(admin -> ClusterView.of(
+                        readings.clusterName(), admin.self(), admin.lastKnown(), alerts.alerts(), node.sealedNodes()));
     }
 
     public Instant time() {

@@ -134,7 +134,7 @@ public final class AlertMonitor implements AutoCloseable {
         evaluated = inputs;
         evaluatedNanos = nanos;
         Instant now = Instant.now();
-        ClusterView cluster = ClusterView.of(clusterName, self, nodes, List.of());
+        ClusterView cluster = ClusterView.of(clusterName, self, nodes, List.of(), node.sealedNodes());
         Optional<DiskSpace> space = disk.measure();
         tracker.update(findings(cluster, space, now, nanos), exchange.startTimes(), now, nanos);
         List<String> members = nodes.stream().map(NodeAnswer::node).toList();

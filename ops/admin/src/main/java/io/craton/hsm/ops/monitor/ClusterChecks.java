@@ -32,6 +32,8 @@ final class ClusterChecks {
                 found.addAll(ofService(node, cluster));
                 ofLag(node, maxLagEntries).ifPresent(found::add);
                 found.addAll(ofTls(node));
+            } else if (node.sealed()) {
+                found.add(shared(AlertKind.NODE_SEALED, node.name(), "It cannot start without the cluster key."));
             } else {
                 found.add(shared(AlertKind.NODE_UNREACHABLE, node.name(), silence(node, cluster)));
             }

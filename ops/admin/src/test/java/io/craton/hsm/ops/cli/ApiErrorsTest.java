@@ -20,9 +20,11 @@ class ApiErrorsTest {
     void everyKindOfRefusalHasItsExitCode(ProblemKind kind) throws Exception {
         int expected = switch (kind) {
             case MALFORMED_REQUEST, METHOD_NOT_ALLOWED, TOO_LARGE, WRONG_CONTENT_TYPE -> ExitCode.USAGE;
-            case NOT_SIGNED_IN, CODE_NEEDED, CROSS_ORIGIN, NOT_ALLOWED, WRONG_PIN, PIN_LOCKED -> ExitCode.DENIED;
-            case UNAVAILABLE -> ExitCode.UNAVAILABLE;
-            case NOT_FOUND, CONFLICT, KEY_REUSED, REFUSED, TOO_MANY_REQUESTS, DEFECT, FULL -> ExitCode.FAILED;
+            case NOT_SIGNED_IN, CODE_NEEDED, CROSS_ORIGIN, NOT_ALLOWED, WRONG_PIN, WRONG_SECRET, PIN_LOCKED ->
+                ExitCode.DENIED;
+            case UNAVAILABLE, SEALED -> ExitCode.UNAVAILABLE;
+            case NOT_FOUND, CONFLICT, KEY_REUSED, REFUSED, TOO_MANY_REQUESTS, TOO_MANY_ATTEMPTS, DEFECT, FULL ->
+                ExitCode.FAILED;
         };
         String type = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
         JsonNode problem = JSON.readTree(

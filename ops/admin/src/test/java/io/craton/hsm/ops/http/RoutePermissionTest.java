@@ -50,6 +50,7 @@ class RoutePermissionTest {
             "/health/safe-to-stop",
             "/api/v1/openapi.json",
             "/api/v1/providers",
+            "/api/v1/cluster/unseal",
             "/api/v1/sign-in",
             "/api/v1/sign-in/certificate",
             "/api/v1/sign-in/device",

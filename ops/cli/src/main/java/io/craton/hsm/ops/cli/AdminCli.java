@@ -91,6 +91,7 @@ public final class AdminCli {
         commands.put("logout", LogoutCommand.class);
         commands.put("status", OverviewCommand.class);
         commands.put("alerts", AlertsCommand.class);
+        commands.put("unseal", UnsealCommand.class);
         commands.put("cluster", ClusterCommands.class);
         commands.put("node", NodeCommands.class);
         commands.put("token", TokenCommands.class);

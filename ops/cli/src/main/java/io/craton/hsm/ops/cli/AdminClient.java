@@ -84,13 +84,26 @@ final class AdminClient {
     /** Calls an operation that changes something. The caller closes {@code body}. */
     JsonNode send(AdminOperation operation, RequestBody body, Object... pathValues) throws CliException {
         HttpMethod method = operation.method();
-        return exchange(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null)
-                .document();
+        return change(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null);
+    }
+
+    /** A sealed node has done nothing, so the change can go to the next one. */
+    private JsonNode change(String method, String path, @Nullable RequestBody body) throws CliException {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                return exchange(method, path, body).document();
+            } catch (CliException e) {
+                if (!e.hasKind("sealed") || attempts == endpoints.size()) {
+                    throw e;
+                }
+                preferred = (preferred + 1) % endpoints.size();
+            }
+        }
     }
 
     /** Calls a DELETE operation whose path is followed by a query. */
     JsonNode delete(String path) throws CliException {
-        return exchange("DELETE", path, null).document();
+        return change("DELETE", path, null);
     }
 
     /** @param path from {@link AdminOperation#pathWith}, optionally followed by a query */

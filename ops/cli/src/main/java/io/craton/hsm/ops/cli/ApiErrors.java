@@ -33,7 +33,8 @@ final class ApiErrors {
     private static int exitCode(int status, String kind) {
         return switch (kind) {
             case "malformed-request", "method-not-allowed", "too-large", "wrong-content-type" -> ExitCode.USAGE;
-            case "not-signed-in", "code-needed", "not-allowed", "wrong-pin", "pin-locked" -> ExitCode.DENIED;
+            case "not-signed-in", "code-needed", "not-allowed", "wrong-pin", "wrong-secret", "pin-locked" ->
+                ExitCode.DENIED;
             case "unavailable" -> ExitCode.UNAVAILABLE;
             // A problem type without a case above, for example from a newer node.
             default ->
@@ -54,6 +55,7 @@ final class ApiErrors {
                 " A security officer can set a new user PIN with 'craton-admin pin reset', or unlock the"
                         + " PIN with 'craton-admin token unlock'.";
             case "unavailable" -> " Run 'craton-admin status' to see which nodes are reachable.";
+            case "sealed" -> " Run 'craton-admin unseal'.";
             case "too-many-requests" -> " Wait a second and try again.";
             default -> "";
         };

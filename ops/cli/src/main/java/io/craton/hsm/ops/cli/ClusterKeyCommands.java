@@ -11,12 +11,14 @@ import picocli.CommandLine.Option;
 /** The {@code cluster key} commands, which rotate the cluster key. */
 @Command(
         name = "key",
-        description = "Show and rotate the cluster key. A rotation has three steps: begin, activate, finish.",
+        description = "Show, rotate and protect the cluster key. A rotation has three steps: begin, activate, finish.",
         subcommands = {
             ClusterKeyCommands.Status.class,
             ClusterKeyCommands.Begin.class,
             ClusterKeyCommands.Activate.class,
-            ClusterKeyCommands.Finish.class
+            ClusterKeyCommands.Finish.class,
+            KeyProtectionCommands.Show.class,
+            KeyProtectionCommands.Protect.class
         })
 final class ClusterKeyCommands {
     private ClusterKeyCommands() {}

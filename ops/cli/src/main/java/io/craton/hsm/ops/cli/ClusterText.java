@@ -63,7 +63,8 @@ final class ClusterText {
     /** Other nodes cannot know why a node is unreachable, so this refers the user to the node's machine. */
     private static String unreachableHint(JsonNode cluster) {
         String names = stream(cluster.path("nodes"))
-                .filter(node -> !node.path("answers").asBoolean())
+                .filter(node -> !node.path("answers").asBoolean()
+                        && !node.path("sealed").asBoolean())
                 .map(node -> node.path("name").asText())
                 .collect(Collectors.joining(", "));
         return names.isEmpty()
@@ -74,6 +75,9 @@ final class ClusterText {
     }
 
     static String state(JsonNode node) {
+        if (node.path("sealed").asBoolean()) {
+            return "sealed";
+        }
         if (!node.path("answers").asBoolean()) {
             return "unreachable since " + node.path("lastContact").asText("startup");
         }

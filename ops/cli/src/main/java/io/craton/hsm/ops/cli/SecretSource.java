@@ -59,6 +59,18 @@ public final class SecretSource {
         }
     }
 
+    /** As {@link #read}, in UTF-8. */
+    public static byte[] readBytes(@Nullable String from, String name, String option) throws CliException {
+        char[] characters = read(from, name, option);
+        ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(characters));
+        try {
+            return Arrays.copyOf(encoded.array(), encoded.limit());
+        } finally {
+            Arrays.fill(characters, '\0');
+            Arrays.fill(encoded.array(), (byte) 0);
+        }
+    }
+
     /** As {@link #read}, but a prompt asks twice, because a mistyped new secret would be lost. */
     static char[] readNew(@Nullable String from, String name, String option) throws CliException {
         char[] first = read(from, name, option);

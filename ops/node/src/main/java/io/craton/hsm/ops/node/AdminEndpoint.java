@@ -143,7 +143,7 @@ final class AdminEndpoint implements AutoCloseable {
                 GrpcListener.start(listenOn(address.host(), address.port(), tls), gate, trail, node, routes));
     }
 
-    private static ListenerSettings listenOn(String host, int port, RenewableTls tls) {
+    static ListenerSettings listenOn(String host, int port, RenewableTls tls) {
         return new ListenerSettings(Hosts.SYSTEM.listenAddress(host), port, tls);
     }
 

@@ -19,6 +19,7 @@ import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.keyring.AgreedJournal;
+import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
@@ -39,6 +40,7 @@ final class ClusterStates {
             OperatorCertificateService.KIND,
             ClusterUpgrade.KIND,
             KeyReplacement.KIND,
+            KeyProtectionService.KIND,
             Leaving.KIND,
             DowningLeases.KIND,
             SharedAlerts.KIND,
@@ -70,6 +72,7 @@ final class ClusterStates {
                 AgreedSettings.journal(agreed, clusterKey),
                 OperatorCertificateService.journal(agreed),
                 BackupRuns.journal(agreed),
+                KeyProtectionService.journal(agreed),
                 new AgreedJournal<>(
                         agreed.state(ClusterUpgrade.KIND),
                         ClusterUpgrade.KIND,

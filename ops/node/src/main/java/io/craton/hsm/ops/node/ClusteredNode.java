@@ -34,6 +34,8 @@ import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.keyring.KeyFileAccess;
+import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.operators.BreakGlassFile;
@@ -168,16 +170,25 @@ public final class ClusteredNode implements NodeAssembly.Running {
         return parts == null ? List.of() : parts.operations();
     }
 
-    /** Starts all components; see {@link NodeAssembly#start}. */
-    public static ClusteredNode start(NodeConfiguration configuration) throws NodeStartException {
+    /** Must precede the first use of secret memory or random bytes. Idempotent. */
+    static void prepare(NodeConfiguration configuration) throws NodeStartException {
         NodeMembership.requireNotRemoved(
                 configuration.node().name(), configuration.node().dataDirectory());
         ModuleRandom.personalize(configuration.node().name());
         if (configuration.crypto().allowUnlockedMemory()) {
             SecretMemory.allowUnlocked();
         }
+    }
+
+    /** Starts all components of a node whose key file is not protected; see {@link NodeAssembly#start}. */
+    public static ClusteredNode start(NodeConfiguration configuration) throws NodeStartException {
+        return start(configuration, KeyFileAccess.plain(configuration));
+    }
+
+    static ClusteredNode start(NodeConfiguration configuration, KeyFileAccess keyFile) throws NodeStartException {
+        prepare(configuration);
         try (CloseStack started = new CloseStack()) {
-            NodeFoundation foundation = NodeFoundation.start(configuration, started);
+            NodeFoundation foundation = NodeFoundation.start(configuration, keyFile, started);
             ClusteredNode node = new ClusteredNode(configuration, foundation);
             started.add(node.drain);
             started.add(node.membership);
@@ -368,6 +379,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public Optional<KeyReplacement> keys() {
                 return Optional.ofNullable(serving).map(ServingParts::keys);
+            }
+
+            @Override
+            public Optional<KeyProtectionService> keyProtection() {
+                return Optional.ofNullable(serving).map(ServingParts::keyProtection);
             }
 
             @Override

@@ -8,6 +8,8 @@ import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Member;
 import io.craton.hsm.ops.files.Directories;
+import io.craton.hsm.ops.keyring.KeyFileAccess;
+import io.craton.hsm.ops.keyring.unseal.MemberFile;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
@@ -25,11 +27,13 @@ import java.util.List;
  */
 public final class DisasterRecovery {
     private final NodeConfiguration configuration;
+    private final KeyFileAccess keyFile;
     private final Path raft;
     private final Path draft;
 
     /** @param configuration the node's configuration, with the name of the new cluster */
-    public DisasterRecovery(NodeConfiguration configuration) {
+    public DisasterRecovery(NodeConfiguration configuration, KeyFileAccess keyFile) {
+        this.keyFile = keyFile;
         this.configuration = configuration;
         this.raft = configuration.node().dataDirectory().resolve("raft");
         this.draft = raft.resolveSibling("raft.draft");
@@ -48,8 +52,7 @@ public final class DisasterRecovery {
         Path previousData =
                 raft.resolveSibling("raft.before-" + configuration.cluster().name());
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
-                ClusterKey key = ClusterKey.load(
-                        configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
+                ClusterKey key = keyFile.load(configuration)) {
             ClusterKeyCheck.check(
                     key, configuration.cluster().keyFile(), configuration.node().dataDirectory());
             Path source = Files.exists(raft) ? raft : previousData;
@@ -60,6 +63,7 @@ public final class DisasterRecovery {
             Directories.delete(draft);
             List<Position> positions = Refounding.fromReplica(source, into(draft));
             if (apply) {
+                new MemberFile(configuration.node().dataDirectory()).delete();
                 if (source.equals(raft)) {
                     Directories.move(raft, previousData);
                 }
@@ -82,8 +86,7 @@ public final class DisasterRecovery {
      * @throws NodeStartException with a one-line message
      */
     public Manifest verify(Path backup) throws NodeStartException {
-        try (ClusterKey key = ClusterKey.load(
-                configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
+        try (ClusterKey key = keyFile.load(configuration)) {
             Files.createDirectories(configuration.node().dataDirectory());
             Path trial = raft.resolveSibling("backup.trial");
             try (DataDirectory _ = DataDirectory.open(trial)) {
@@ -117,8 +120,7 @@ public final class DisasterRecovery {
     public Manifest restore(Path backup) throws NodeStartException {
         Path unpacked = raft.resolveSibling("backup.unpacked");
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
-                ClusterKey key = ClusterKey.load(
-                        configuration.cluster().keyFile(), configuration.node().dataDirectory())) {
+                ClusterKey key = keyFile.load(configuration)) {
             if (!Founding.hasNoData(raft)) {
                 throw new NodeStartException(
                         raft + " already exists: a backup can only be restored on a node without data");
@@ -128,6 +130,7 @@ public final class DisasterRecovery {
             Directories.delete(unpacked);
             Directories.delete(draft);
             Manifest manifest = unpack(backup, key, unpacked, draft);
+            new MemberFile(configuration.node().dataDirectory()).delete();
             Directories.delete(raft);
             Directories.move(draft, raft);
             Directories.delete(unpacked);

@@ -3,6 +3,8 @@ package io.craton.hsm.ops.node;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.status.NodeReport;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Wires and starts a node's components. This is the only place that depends on every module. */
@@ -13,6 +15,14 @@ public interface NodeAssembly {
      * component fails to start, those already started are stopped.
      */
     Running start(NodeConfiguration configuration) throws NodeStartException;
+
+    /** Waits until the cluster key is available, or {@code stopped} completes. Called before each {@link #start}. */
+    default void unseal(NodeConfiguration configuration, CompletableFuture<?> stopped) throws NodeStartException {}
+
+    /** What the node waits for, while it is sealed. Thread-safe. */
+    default Optional<String> sealed() {
+        return Optional.empty();
+    }
 
     /** The running components. Thread-safe. */
     interface Running extends AutoCloseable {

@@ -102,10 +102,14 @@ final class NodeAudit implements AutoCloseable {
                 new LocalLog(files, processes, configuration.keyUses().areRecorded()));
     }
 
+    static Path directory(NodeConfiguration configuration) {
+        return configuration.node().dataDirectory().resolve("audit");
+    }
+
     /** Opens the audit log and records the start. The node does not start if that record cannot be written. */
     static NodeAudit start(NodeConfiguration configuration) throws NodeStartException {
         Path data = configuration.node().dataDirectory();
-        Path directory = data.resolve("audit");
+        Path directory = directory(configuration);
         String node = configuration.node().name();
         Clock clock = Clock.systemUTC();
         try (CloseStack started = new CloseStack()) {

@@ -10,6 +10,7 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.upgrade.KnownLevel;
 import io.craton.hsm.raft.RaftPeer;
@@ -33,12 +34,11 @@ record NodeFoundation(
         implements AutoCloseable {
 
     /** Adds each component to {@code started} as soon as it runs, so that it is closed if a later one fails. */
-    static NodeFoundation start(NodeConfiguration configuration, CloseStack started)
+    static NodeFoundation start(NodeConfiguration configuration, KeyFileAccess keyFile, CloseStack started)
             throws IOException, TlsFilesException, NodeStartException {
         KnownLevel level = KnownLevel.open(configuration.node().dataDirectory());
         NodeCertificates certificates = NodeCertificates.open(configuration);
-        ClusterKey clusterKey = started.add(ClusterKey.load(
-                configuration.cluster().keyFile(), configuration.node().dataDirectory()));
+        ClusterKey clusterKey = started.add(keyFile.load(configuration));
         ClusterKeyCheck.check(
                 clusterKey,
                 configuration.cluster().keyFile(),

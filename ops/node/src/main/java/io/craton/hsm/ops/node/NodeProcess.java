@@ -117,7 +117,7 @@ public final class NodeProcess {
             return "stopping";
         }
         if (parts == null) {
-            return "starting";
+            return starter.sealed().isPresent() ? "sealed" : "starting";
         }
         if (parts.hasFailedSelfTest()) {
             return "error";
@@ -130,7 +130,7 @@ public final class NodeProcess {
 
     private @Nullable String reason(NodeAssembly.@Nullable Running parts, boolean serving) {
         if (parts == null) {
-            return starter.obstacle();
+            return starter.sealed().orElse(starter.obstacle());
         }
         if (serving || stopping) {
             return null;

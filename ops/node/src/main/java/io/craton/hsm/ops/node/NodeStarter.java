@@ -45,12 +45,18 @@ final class NodeStarter {
         return obstacle;
     }
 
+    /** What the node waits for, while it is sealed. */
+    Optional<String> sealed() {
+        return assembly.sealed();
+    }
+
     /** @throws NodeStartException if the node was stopped or the failure is permanent */
     NodeAssembly.Running start() throws NodeStartException {
         Duration pause = FIRST_PAUSE;
         while (true) {
             try {
                 requireResolvedHosts();
+                assembly.unseal(configuration, stopped);
                 return startOnce();
             } catch (NodeStartException e) {
                 if (!e.isTemporary()) {
@@ -122,7 +128,7 @@ final class NodeStarter {
         }
     }
 
-    private static boolean isDoneWithin(CompletableFuture<?> future, Duration timeout) throws NodeStartException {
+    static boolean isDoneWithin(CompletableFuture<?> future, Duration timeout) throws NodeStartException {
         try {
             future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return true;

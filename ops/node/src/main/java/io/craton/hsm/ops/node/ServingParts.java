@@ -41,6 +41,7 @@ import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
+import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
@@ -81,6 +82,7 @@ final class ServingParts implements AutoCloseable {
     private final Following certificateChanges;
     private final ClusterUpgrade upgrade;
     private final KeyReplacement keys;
+    private final KeyProtectionService keyProtection;
     private final ApprovalService approvals;
     private final ApplicationService applications;
     private final GatewaySettings gatewaySettings;
@@ -102,6 +104,7 @@ final class ServingParts implements AutoCloseable {
             Following certificateChanges,
             ClusterUpgrade upgrade,
             KeyReplacement keys,
+            KeyProtectionService keyProtection,
             ApprovalService approvals,
             ApplicationService applications,
             GatewaySettings gatewaySettings) {
@@ -116,6 +119,7 @@ final class ServingParts implements AutoCloseable {
         this.certificateChanges = certificateChanges;
         this.upgrade = upgrade;
         this.keys = keys;
+        this.keyProtection = keyProtection;
         this.approvals = approvals;
         this.applications = applications;
         this.gatewaySettings = gatewaySettings;
@@ -204,6 +208,15 @@ final class ServingParts implements AutoCloseable {
                             ClusterStates.journals(agreed, clusterKey),
                             clusterKey,
                             admin::lastKnown)));
+            KeyProtectionService keyProtection = started.add(new KeyProtectionService(
+                    agreed.state(KeyProtectionService.KIND),
+                    clusterKey,
+                    configuration,
+                    membership.roster(),
+                    certificates.node(),
+                    admin::lastKnown,
+                    level::get,
+                    audit.operators()));
             ApprovalService approvals = started.add(new ApprovalService(
                     new AgreedApprovals(agreed.state(AgreedApprovals.KIND)),
                     level::get,
@@ -229,6 +242,7 @@ final class ServingParts implements AutoCloseable {
                     certificateChanges,
                     upgrade,
                     keys,
+                    keyProtection,
                     approvals,
                     applications,
                     gateway(configuration.gateway(), certificates, raft.name())
@@ -292,6 +306,10 @@ final class ServingParts implements AutoCloseable {
 
     KeyReplacement keys() {
         return keys;
+    }
+
+    KeyProtectionService keyProtection() {
+        return keyProtection;
     }
 
     ApprovalService approvals() {
@@ -385,6 +403,7 @@ final class ServingParts implements AutoCloseable {
         }
         applications.close();
         approvals.close();
+        keyProtection.close();
         keys.close();
         upgrade.close();
         signIn.close();

@@ -42,6 +42,11 @@ public final class ClusterHome implements LocalNodes {
     }
 
     @Override
+    public boolean stopsAtSealedNodes() {
+        return true;
+    }
+
+    @Override
     public boolean hasExited(NodeReport report) {
         return report.pid() == 0;
     }

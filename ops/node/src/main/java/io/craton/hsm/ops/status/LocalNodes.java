@@ -3,6 +3,7 @@ package io.craton.hsm.ops.status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -16,6 +17,11 @@ public interface LocalNodes {
 
     /** Whether the node is known to have exited, so that it is useless to wait for it. */
     boolean hasExited(NodeReport report);
+
+    /** Whether the user who waits is also the one who must unseal the nodes, so that waiting longer is useless. */
+    default boolean stopsAtSealedNodes() {
+        return false;
+    }
 
     /**
      * Waits until all wanted nodes are serving, and reports each status change to {@code progress}.
@@ -38,6 +44,10 @@ public interface LocalNodes {
             if (reports.stream().allMatch(NodeReport::serving)) {
                 return true;
             }
+            if (stopsAtSealedNodes() && waitForUnsealing(reports)) {
+                progress.accept("sealed nodes start when you run 'craton-admin unseal'");
+                return true;
+            }
             if (reports.stream().anyMatch(this::hasExited)) {
                 return false;
             }
@@ -49,9 +59,16 @@ public interface LocalNodes {
         }
     }
 
-    /** Includes the reason only for a starting node, since it is normal for started nodes to wait for each other. */
+    private static boolean waitForUnsealing(List<NodeReport> reports) {
+        return reports.stream().anyMatch(report -> report.state().equals("sealed"))
+                && reports.stream()
+                        .allMatch(report ->
+                                Set.of("sealed", "serving", "no-majority").contains(report.state()));
+    }
+
+    /** Includes the reason only for a starting or sealed node, since it is normal for started nodes to wait for each other. */
     private static String progress(NodeReport report) {
-        boolean hasObstacle = report.state().equals("starting") && report.reason() != null;
+        boolean hasObstacle = Set.of("starting", "sealed").contains(report.state()) && report.reason() != null;
         // A node that was just launched has no status socket yet.
         String state = report.state().equals("silent") ? "not answering yet" : report.state();
         return report.name() + " " + state + (hasObstacle ? " (" + report.reason() + ")" : "");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * key names.
  *
  * @param pid 0 if the node is not running
- * @param state {@code starting}, {@code serving}, {@code waiting} (for a leader), {@code no-majority} (no leader for
+ * @param state {@code starting}, {@code sealed}, {@code serving}, {@code waiting} (for a leader), {@code no-majority} (no leader for
  *     longer than an election), {@code error} (a self-test failed) or {@code stopping}; an unresponsive node is {@code
  *     silent} if its process exists and {@code down} otherwise
  * @param reason why the node is not serving, for operators; absent if it is serving or the state is self-explanatory

@@ -94,6 +94,7 @@ final class AlertTriggers {
             case NO_QUORUM -> new Caused(name, pause("n2", "n3"));
             case NO_FAULT_TOLERANCE -> new Caused(name, pause(victim));
             case NODE_UNREACHABLE -> new Caused(victim, pause(victim));
+            case NODE_SEALED -> new Caused(victim, sealVictim());
             case SELF_TEST_FAILED -> {
                 Files.createFile(directory.resolve("stuck"));
                 yield new Caused(victim, this::restartVictim);
@@ -138,6 +139,18 @@ final class AlertTriggers {
         admin.done("key generate --type ec --label used-up" + login);
         admin.done("key limit set used-up --operation sign --total 10 --used 9 --yes" + login);
         return () -> admin.done("key destroy used-up --yes" + login);
+    }
+
+    private Repair sealVictim() throws IOException {
+        Path passphrase = Files.writeString(directory.resolve("passphrase"), "a passphrase for the alert");
+        admin.doneWhenAvailable("cluster key protect passphrase --yes --passphrase-file " + passphrase);
+        cluster.craton("down", victim);
+        cluster.craton("start", victim);
+        return () -> {
+            // The other nodes then unseal it.
+            admin.doneWhenAvailable("cluster key protect file --yes --wait 120");
+            restartVictim();
+        };
     }
 
     private Repair drain() {

@@ -46,7 +46,7 @@ class KeyReplacementIT {
         cluster.close();
     }
 
-    private static void giveEachNodeItsOwnFile(Path home) throws IOException {
+    static void giveEachNodeItsOwnFile(Path home) throws IOException {
         for (String node : NODES) {
             Path directory = home.resolve(node);
             Files.copy(

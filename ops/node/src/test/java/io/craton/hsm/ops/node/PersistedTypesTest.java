@@ -21,6 +21,7 @@ import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
+import io.craton.hsm.core.keyring.ProtectionState;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionState;
@@ -54,6 +55,7 @@ class PersistedTypesTest {
             new ClusterKeyEvent.Stored(Octets.wrap(new byte[8]), "n1"),
             new ApplicationEvent.Renewed(),
             new LeavingEvent.Gone("n1"),
+            new ProtectionState.Replaced(ProtectionState.BLANK),
             new CertificateEvent.Renewed(),
             new AlertEvent.BackupMade(1),
             new BackupRuns.Changed(BackupRuns.NONE),

@@ -114,7 +114,7 @@ public final class SealedNode implements AutoCloseable {
         }
     }
 
-    public void deviceFailed(IOException failure) {
+    private void deviceFailed(IOException failure) {
         String problem = String.valueOf(failure.getMessage());
         if (!problem.equals(deviceProblem)) {
             deviceProblem = problem;
@@ -126,7 +126,7 @@ public final class SealedNode implements AutoCloseable {
         return file;
     }
 
-    boolean isSealed() {
+    public boolean isSealed() {
         return opened == null;
     }
 

@@ -13,6 +13,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -83,6 +84,11 @@ final class LocalNode {
             throw new SetupException("the node has exited (see \"journalctl -u " + Systemd.NODE_UNIT
                     + "\"); fix the cause, and run the same command again to continue");
         }
+        if (status.isPresent() && status.get().path("state").asText().equals("sealed")) {
+            return Optional.of(
+                    "the node is sealed: " + status.get().path("reason").asText() + " with the endpoint "
+                            + status.get().path("adminUrl").asText());
+        }
         String starting = "the node is starting";
         return status.isEmpty()
                 ? Optional.of(starting)
@@ -93,7 +99,9 @@ final class LocalNode {
     /** What keeps the node from serving; empty if it serves, for which it needs a vote in every group. */
     Optional<String> untilServing() {
         Optional<JsonNode> status = status();
-        if (status.isEmpty() || status.get().path("state").asText().equals("starting")) {
+        if (status.isEmpty()
+                || Set.of("starting", "sealed")
+                        .contains(status.get().path("state").asText())) {
             return untilStarted().or(() -> Optional.of("the node is starting"));
         }
         if (status.get().path("serving").asBoolean()) {

@@ -1,0 +1,29 @@
+@import io.craton.hsm.ops.console.Assets
+@import java.util.Optional
+@param String cluster
+@param String node
+@param Assets assets
+@param Optional<String> problem
+@param String waitingFor
+@param String done
+@param boolean needsMore
+@template.alone(title = waitingFor.isEmpty() ? "Unseal nodes" : "This node is sealed", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
+@if(!done.isEmpty())
+  <div class="notice good" role="status"><strong>${done}</strong></div>
+@endif
+@if(needsMore)
+  @if(!waitingFor.isEmpty())
+    <p>It is ${waitingFor}.</p>
+  @endif
+  <form class="fields" method="post" action="/unseal">
+    <div>
+      <label for="secret">Passphrase or share</label>
+      <input id="secret" name="secret" type="password" autocomplete="off" maxlength="1024" required autofocus>
+    </div>
+    <button type="submit">Submit</button>
+  </form>
+  <p class="muted small">This counts for all sealed nodes. Share holders can each use a different node, or run <code>craton-admin unseal</code>.</p>
+@else
+  <p>Unsealed nodes need a few seconds to start. Then <a href="/">open the console</a>.</p>
+@endif
+`)

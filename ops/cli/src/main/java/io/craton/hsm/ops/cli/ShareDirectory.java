@@ -1,0 +1,90 @@
+package io.craton.hsm.ops.cli;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.shares.Share;
+import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+
+/** A directory with a set of shares in plain text: {@code share-N.txt} for each, and their public description. */
+record ShareDirectory(Path path) {
+    private Path description() {
+        return path.resolve("set.txt");
+    }
+
+    private Path share(int number) {
+        return path.resolve("share-" + number + ".txt");
+    }
+
+    boolean exists() {
+        return Files.exists(description());
+    }
+
+    /** Generates the shares, and syncs them to disk. The description comes last, so a set is complete or absent. */
+    void create(int threshold, int count) throws CliException {
+        try (ShareSet.Split split = ShareSet.split(threshold, count, NewShares.random()::nextBytes)) {
+            Files.createDirectories(
+                    path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            for (int number = 1; number <= ShareSet.MAX_SHARES; number++) {
+                if (Files.exists(share(number))) {
+                    throw new CliException(ExitCode.USAGE, share(number) + " already exists; use an empty directory");
+                }
+            }
+            for (Share share : split.shares()) {
+                write(share);
+            }
+            PrivateFile.replace(
+                    description(), (split.set().encoded().toHex() + "\n").getBytes(StandardCharsets.US_ASCII));
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot write to " + path + ": " + FileErrors.reason(e));
+        }
+    }
+
+    private void write(Share share) throws IOException {
+        byte[] text = share.text();
+        byte[] line = Arrays.copyOf(text, text.length + 1);
+        try {
+            line[text.length] = '\n';
+            PrivateFile.replace(share(share.number()), line);
+        } finally {
+            Arrays.fill(text, (byte) 0);
+            Arrays.fill(line, (byte) 0);
+        }
+    }
+
+    ShareSet set() throws CliException {
+        try {
+            return ShareSet.decode(Octets.ofHex(Files.readString(description()).strip()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, description() + " is not the description of a set of shares");
+        }
+    }
+
+    /** Reads every share back from its file, so that the node checks them all before it uses them. */
+    void addTo(RequestBody body) throws CliException {
+        ShareSet set = set();
+        CharBuffer list = CharBuffer.allocate(set.count() * (Share.MAX_TEXT_BYTES + 1));
+        char[] joined = {};
+        try {
+            for (int number = 1; number <= set.count(); number++) {
+                char[] text = SecretSource.read(share(number).toString(), "share " + number, "--share-directory");
+                list.put(text).put(',');
+                Arrays.fill(text, '\0');
+            }
+            joined = Arrays.copyOf(list.array(), list.position() - 1);
+            body.put("shareSet", set.encoded().toHex()).secret("shares", joined);
+        } finally {
+            Arrays.fill(list.array(), '\0');
+            Arrays.fill(joined, '\0');
+        }
+    }
+}
