@@ -8,6 +8,7 @@ import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.Edge;
 import io.craton.hsm.actors.edge.ResealingService;
+import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.shard.RouterLimits;
 import io.craton.hsm.actors.shard.Shards;
@@ -158,6 +159,10 @@ public final class HsmNode implements AutoCloseable {
     /** Usage statistics of this node's sessions, by mechanism and operation. */
     public List<OperationUse> operations() {
         return edge.operations();
+    }
+
+    public RotationService rotation() {
+        return edge.rotation();
     }
 
     /** The counts of key uses on this node. */

@@ -6,6 +6,7 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.VersionLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -48,7 +49,10 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
     }
 
     public boolean matches(Attributes object) {
-        AttributeValue actual = object.get(type).orElse(null);
+        // A rotation must neither take an older version from an application nor give it to another one.
+        AttributeValue actual = type == AttributeType.LABEL && object.has(AttributeType.VENDOR_KEY_VERSION)
+                ? AttributeValue.of(VersionLabels.nameOf(object))
+                : object.get(type).orElse(null);
         if (isPrefix && value instanceof AttributeValue.Bytes(Octets prefix)) {
             return actual instanceof AttributeValue.Bytes(Octets bytes) && startsWith(bytes, prefix);
         }

@@ -480,6 +480,46 @@ public enum AdminOperation {
             "/api/v1/slots/{slot}/keys/{key}/state",
             MANAGE_OBJECTS,
             "Show the recorded state of a key, without the PIN"),
+    KEY_ROTATE(
+            "key.rotate",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation",
+            MANAGE_OBJECTS,
+            "Generate the next version of a key",
+            Trait.APPROVAL),
+    KEY_ROTATION_COMPLETE(
+            "key.complete-rotation",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation/completion",
+            MANAGE_OBJECTS,
+            "Make the staged version of a key current",
+            Trait.APPROVAL),
+    KEY_ROTATION_SET(
+            "key.set-rotation",
+            PUT,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation/schedule",
+            MANAGE_OBJECTS,
+            "Rotate a key on a schedule",
+            Trait.APPROVAL),
+    KEY_ROTATION_REMOVE(
+            "key.remove-rotation",
+            DELETE,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation/schedule",
+            MANAGE_OBJECTS,
+            "Remove the rotation schedule of a key",
+            Trait.APPROVAL),
+    KEY_VERSIONS(
+            "key.versions",
+            GET,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/versions",
+            MANAGE_OBJECTS,
+            "List the versions of a key, with its rotation schedule"),
+    KEY_INVENTORY(
+            "key.inventory",
+            GET,
+            "/api/v1/inventory",
+            VIEW_STATUS,
+            "List the keys of all tokens, and check them against policies"),
     USAGE_SHOW("usage.show", GET, "/api/v1/usage", VIEW_STATUS, "Show the busiest keys and applications"),
 
     // Audit log

@@ -109,6 +109,7 @@ public final class TokenEventCodec {
                         .setSession(it.session().value())
                         .setBy(write(it.by())));
             case TokenEvent.ObjectsCreated it -> proto.setObjectsCreated(proto(it));
+            case TokenEvent.KeyRotated it -> proto.setKeyRotated(RotationRecords.write(it));
             case TokenEvent.ObjectChanged it ->
                 proto.setObjectChanged(TokenObjectChangedProto.newBuilder()
                         .setCause(write(it.cause()))
@@ -224,6 +225,7 @@ public final class TokenEventCodec {
             case APPLICATION_ATTACHED -> event(proto.getApplicationAttached());
             case APPLICATION_DETACHED -> event(proto.getApplicationDetached());
             case OBJECTS_CREATED -> event(proto.getObjectsCreated());
+            case KEY_ROTATED -> RotationRecords.read(proto.getKeyRotated());
             case OBJECT_CHANGED -> event(proto.getObjectChanged());
             case OBJECT_DESTROYED -> event(proto.getObjectDestroyed());
             case APPLICATION_EVICTED -> event(proto.getApplicationEvicted());

@@ -69,6 +69,12 @@ public final class SearchTopics {
         return switch (event) {
             case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _ -> Set.of(EVERYTHING);
             case TokenEvent.ObjectsCreated it -> ofObjects(it.objects(), attributes);
+            case TokenEvent.KeyRotated it ->
+                ofObjects(
+                        it.objects().stream()
+                                .flatMap(object -> versions(object.handle(), before, after).stream())
+                                .toList(),
+                        attributes);
             case TokenEvent.ObjectChanged it -> ofObjects(versions(it.object().handle(), before, after), attributes);
             case TokenEvent.ObjectDestroyed it -> ofObjects(versions(it.object(), before, after), attributes);
             // Every event that changes a login or evicts a session increases the stamp.

@@ -124,7 +124,10 @@ public enum AttributeType {
     /** Vendor-defined: the text of the key's {@link io.craton.hsm.core.limit.KeyLimits}. The token stores them apart. */
     VENDOR_USAGE_LIMITS(120, Kind.BYTES),
     /** Vendor-defined: the counts of these limits. Never stored; each read asks the token's leader. */
-    VENDOR_USAGE_COUNTS(121, Kind.BYTES);
+    VENDOR_USAGE_COUNTS(121, Kind.BYTES),
+
+    /** Vendor-defined: the number of a version of a rotated key, from 1. Keys that were never rotated do not have it. */
+    VENDOR_KEY_VERSION(140, Kind.NUMBER);
 
     /**
      * The type of a value. A flag is one byte, a number is an unsigned long, bytes are opaque, and the other kinds are

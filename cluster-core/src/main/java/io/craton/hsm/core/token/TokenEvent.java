@@ -9,6 +9,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
@@ -122,6 +123,13 @@ public sealed interface TokenEvent {
     record LimitsChanged(LimitEvent change) implements TokenEvent {}
 
     record ObjectChanged(Cause cause, StoredObject object) implements TokenEvent {}
+
+    /**
+     * A step of a rotation, or a changed schedule.
+     *
+     * @param objects new objects, and existing ones with another label
+     */
+    record KeyRotated(List<StoredObject> objects, List<KeyVersion> versions) implements TokenEvent {}
 
     record ObjectDestroyed(Cause cause, ObjectHandle object) implements TokenEvent {}
 

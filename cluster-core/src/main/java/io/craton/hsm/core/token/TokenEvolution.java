@@ -64,6 +64,7 @@ final class TokenEvolution {
                         state.encryptions().with(it.key(), it.first() + it.count(), TokenLimits.MAX_COUNTED_KEYS));
             case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
             case TokenEvent.ObjectsCreated it -> objectsCreated(state, it);
+            case TokenEvent.KeyRotated it -> keyRotated(state, it);
             case TokenEvent.ObjectChanged it ->
                 remember(
                                 state.withObjects(
@@ -176,15 +177,25 @@ final class TokenEvolution {
     }
 
     private static TokenState objectsCreated(TokenState state, TokenEvent.ObjectsCreated it) {
+        List<ObjectHandle> handles =
+                it.objects().stream().map(StoredObject::handle).toList();
+        return remember(stored(state, it.objects()), it.cause(), new Result.Objects(handles));
+    }
+
+    private static TokenState keyRotated(TokenState state, TokenEvent.KeyRotated it) {
+        TokenState linked = state.withLifecycles(
+                state.lifecycles().with(state.lifecycles().rotations().with(it.versions())));
+        return it.objects().isEmpty() ? linked : stored(linked, it.objects()).restamped();
+    }
+
+    private static TokenState stored(TokenState state, List<StoredObject> written) {
         PSortedMap<ObjectHandle, StoredObject> objects = state.objects();
         long counter = state.objectCounter();
-        for (StoredObject object : it.objects()) {
+        for (StoredObject object : written) {
             objects = objects.plus(object.handle(), object);
             counter = Math.max(counter, object.handle().value() >>> 1);
         }
-        List<ObjectHandle> handles =
-                it.objects().stream().map(StoredObject::handle).toList();
-        return remember(state.withObjects(objects, counter), it.cause(), new Result.Objects(handles));
+        return state.withObjects(objects, counter);
     }
 
     private static TokenState sealedAgain(TokenState state, TokenEvent.SealedAgain it) {

@@ -17,6 +17,8 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.rotation.KeyVersion;
+import io.craton.hsm.core.rotation.RotationSchedule;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionRequest;
@@ -94,6 +96,15 @@ final class Samples {
                     List.of(OBJECT.handle(), ObjectHandle.ofToken(1)),
                     new StateChange(KeyState.SUSPENDED, "prüfen", new UserAndTime(new KeyUser("alice", true), 1_000)),
                     StateChange.Effect.IMMEDIATE),
+            new TokenEvent.KeyRotated(
+                    List.of(OBJECT),
+                    List.of(new KeyVersion(
+                            OBJECT.handle(),
+                            ObjectHandle.ofToken(1),
+                            2,
+                            KeyVersion.Stage.CURRENT,
+                            1_000,
+                            Optional.of(new RotationSchedule(2_000, 500, true, 3_000))))),
             new TokenEvent.ObjectsAttributed(
                     List.of(OBJECT.handle()), new UserAndTime(new KeyUser("alice", true), 1_000)),
             new TokenEvent.UsesReported(new UsageReport(

@@ -81,6 +81,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.ObjectsAttributed _,
                     TokenEvent.UsesReported _,
                     TokenEvent.PinUnlocked _,
+                    TokenEvent.KeyRotated _,
                     TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.SealedAgain _ -> Optional.empty();

@@ -69,8 +69,8 @@ class ArchitectureTest {
     private static final Module ACTORS = new Module("token-actors", "actors..", CORE, CRYPTO);
     private static final Module GATEWAY = new Module("pkcs11-gateway", "gateway..", CORE, ACTORS);
     private static final Module AUTH = new Module("auth", "auth..", CORE);
-    private static final Module AUDIT =
-            new Module("ops/audit", "ops.audit.. ops.files.. ops.cryptoki..", CORE, CRYPTO, ACTORS, AUTH);
+    private static final Module AUDIT = new Module(
+            "ops/audit", "ops.audit.. ops.files.. ops.cryptoki.. ops.inventory..", CORE, CRYPTO, ACTORS, AUTH);
     private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CORE, AUDIT);
     private static final Module CLUSTER = new Module(
             "ops/cluster",

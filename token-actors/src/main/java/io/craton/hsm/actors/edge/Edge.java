@@ -53,6 +53,7 @@ public final class Edge implements AutoCloseable {
     private final OperationMeter meter;
     private final KeyUseCollector keyUses;
     private final ResealingService sealing;
+    private final RotationService rotation;
 
     private Edge(
             Residencies residencies,
@@ -65,6 +66,7 @@ public final class Edge implements AutoCloseable {
             HsmService service,
             OperationMeter meter,
             KeyUseCollector keyUses,
+            RotationService rotation,
             ResealingService sealing) {
         this.residencies = residencies;
         this.leases = leases;
@@ -76,6 +78,7 @@ public final class Edge implements AutoCloseable {
         this.service = service;
         this.meter = meter;
         this.keyUses = keyUses;
+        this.rotation = rotation;
         this.sealing = sealing;
     }
 
@@ -170,6 +173,8 @@ public final class Edge implements AutoCloseable {
                 new CountingHsm(service, keyUses),
                 meter,
                 keyUses,
+                new RotationService(
+                        client, new SuccessorFactory(factory, placement, crypto, dispatcher, transit), slots, level),
                 new ResealingService(consensus, client, registry, clusterKey, slots));
     }
 
@@ -189,6 +194,10 @@ public final class Edge implements AutoCloseable {
         byte[] name = new byte[INCARNATION_BYTES];
         crypto.random(name);
         return HexFormat.of().formatHex(name);
+    }
+
+    public RotationService rotation() {
+        return rotation;
     }
 
     public HsmService service() {

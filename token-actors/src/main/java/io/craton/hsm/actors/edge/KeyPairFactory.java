@@ -85,7 +85,7 @@ final class KeyPairFactory {
         });
     }
 
-    private static KeyPairParameters parameters(KeyPairAttributes.Wanted wanted) {
+    static KeyPairParameters parameters(KeyPairAttributes.Wanted wanted) {
         return switch (wanted) {
             case KeyPairAttributes.Wanted.Rsa(int bits, Octets exponent) -> new KeyPairParameters.Rsa(bits, exponent);
             case KeyPairAttributes.Wanted.Ec(Octets curve) -> new KeyPairParameters.Ec(curve);

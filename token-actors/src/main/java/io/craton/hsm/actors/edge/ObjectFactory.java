@@ -176,7 +176,7 @@ final class ObjectFactory {
     }
 
     /** Adds the check value if the object has one and its template does not suppress it. A refusal closes the draft. */
-    private Outcome<Draft> withCheckValue(Draft draft) {
+    Outcome<Draft> withCheckValue(Draft draft) {
         Attributes attributes = draft.attributes();
         if (!ObjectRules.wantsCheckValue(attributes)) {
             return Outcome.done(draft);

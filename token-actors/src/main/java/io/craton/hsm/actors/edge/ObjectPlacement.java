@@ -131,7 +131,7 @@ final class ObjectPlacement {
                 : Outcome.refused(Fault.REQUEST_NUMBER_REUSED);
     }
 
-    private NewObject sealed(SlotId slot, Draft draft, Sealer sealer) {
+    NewObject sealed(SlotId slot, Draft draft, Sealer sealer) {
         Octets uid = uids.next();
         byte[] encoded = AttributesCodec.encode(draft.attributes().toBuilder()
                 .put(AttributeType.UNIQUE_ID, Octets.copyOf(uid.toHex().getBytes(StandardCharsets.US_ASCII)))

@@ -87,6 +87,7 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.PinTryCounted _,
                     TokenEvent.PinTryFailed _,
                     TokenEvent.PinProved _,
+                    TokenEvent.KeyRotated _,
                     TokenEvent.LoggedIn _,
                     TokenEvent.LoggedOut _,
                     TokenEvent.LoggedInForUse _,

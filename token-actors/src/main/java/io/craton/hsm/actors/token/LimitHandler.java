@@ -182,6 +182,9 @@ final class LimitHandler {
                                 it.cause(), it.objects().stream().map(moved).toList());
                     case TokenEvent.ObjectChanged it ->
                         new TokenEvent.ObjectChanged(it.cause(), moved.apply(it.object()));
+                    case TokenEvent.KeyRotated it ->
+                        new TokenEvent.KeyRotated(
+                                it.objects().stream().map(moved).toList(), it.versions());
                     case TokenEvent other -> other;
                 })
                 .toList();

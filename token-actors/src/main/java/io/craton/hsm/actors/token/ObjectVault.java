@@ -159,6 +159,7 @@ final class ObjectVault implements AutoCloseable {
             switch (event) {
                 case TokenEvent.ObjectsCreated it -> it.objects().forEach(object -> reopen(object.handle(), state));
                 case TokenEvent.ObjectChanged it -> reopen(it.object().handle(), state);
+                case TokenEvent.KeyRotated it -> it.objects().forEach(object -> reopen(object.handle(), state));
                 case TokenEvent.ObjectDestroyed it -> forget(it.object());
                 case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _ ->
                     List.copyOf(opened.keySet()).forEach(this::forget);

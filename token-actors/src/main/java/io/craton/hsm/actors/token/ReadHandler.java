@@ -81,6 +81,7 @@ final class ReadHandler {
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),
                         now -> it.replyTo().tell(administration.answer(now, it)));
+            case TokenMessage.AboutKeys it -> whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
             case TokenMessage.Administrative it ->
                 whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
         }

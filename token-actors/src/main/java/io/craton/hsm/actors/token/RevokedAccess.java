@@ -71,6 +71,8 @@ final class RevokedAccess {
                     objects.add(updated.handle());
                 }
             }
+
+            case TokenEvent.KeyRotated it -> it.objects().forEach(object -> objects.add(object.handle()));
             case TokenEvent.LoggedIn it -> applications.add(it.cause().request().application());
             case TokenEvent.LockedOut it -> out(it.cause().request().application());
             case TokenEvent.LoggedOut it -> out(it.cause().request().application());

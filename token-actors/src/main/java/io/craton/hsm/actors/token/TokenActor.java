@@ -127,7 +127,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 group,
                 term,
                 reader,
-                new TokenAdministration(vault, reader, pins.backOff()),
+                new TokenAdministration(vault, reader, pins.backOff(), environment.time()),
                 revocations,
                 searches);
         this.limits = new LimitHandler(environment, slot, group, context, vault, reads, revocations, this::enqueue);
@@ -228,6 +228,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                         new TokenCommand.ReserveEncryptions(it.key(), TokenLimits.MAX_ENCRYPTIONS),
                         (now, decided) -> it.replyTo().tell(reader.reserved(now, decided.decision())));
             case TokenMessage.AboutLimits it -> limits.handle(state, it);
+            case TokenMessage.ChangeRotation it -> {
+                RotationChange change = new RotationChange(it, vault, environment.time());
+                enqueue(change::decide, (now, decided) -> whenSafe(now, true, change.reply(now, decided.decision())));
+            }
             case TokenMessage.AttachSession it -> attach(it);
             case TokenMessage.AttachApplication it -> reads.whileLeading(now -> attach(now, it));
             case TokenMessage.Question it -> {

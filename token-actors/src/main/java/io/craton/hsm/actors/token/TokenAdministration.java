@@ -15,6 +15,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
@@ -83,8 +84,10 @@ final class TokenAdministration {
     private final ObjectVault vault;
     private final TokenReader reader;
     private final PinBackOff backOff;
+    private final ClusterTime time;
 
-    TokenAdministration(ObjectVault vault, TokenReader reader, PinBackOff backOff) {
+    TokenAdministration(ObjectVault vault, TokenReader reader, PinBackOff backOff, ClusterTime time) {
+        this.time = time;
         this.backOff = backOff;
         this.vault = vault;
         this.reader = reader;
@@ -100,6 +103,10 @@ final class TokenAdministration {
             case TokenMessage.ReadBusiest it -> new UsageReader(vault).busiest(state, it);
             case TokenMessage.ListObjects it -> objects(state, it);
         };
+    }
+
+    TokenReply answer(TokenState state, TokenMessage.AboutKeys question) {
+        return KeyQuestions.answer(new TokenKeys(vault, state, time), question);
     }
 
     private TokenDetails inspect(TokenState state) {

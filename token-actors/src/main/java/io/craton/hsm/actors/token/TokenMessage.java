@@ -11,6 +11,7 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.rotation.RotationCommand;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState;
@@ -165,6 +166,23 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param grant the number of the latest grant that the node knows
      */
     record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** Requires level 5, like the other messages about rotation. */
+    record ChangeRotation(RotationCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** A question about the versions of keys, or for the inventory. */
+    sealed interface AboutKeys extends Question {}
+
+    /** @param id the CKA_ID of the successor */
+    record PlanSuccessor(ObjectHandle key, boolean isScheduled, Octets id, ActorRef<TokenReply> replyTo)
+            implements AboutKeys {}
+
+    record ListVersions(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutKeys {}
+
+    record ListDueRotations(ActorRef<TokenReply> replyTo) implements AboutKeys {}
+
+    /** Requests at most {@code limit} keys, starting after {@code after}. */
+    record ListInventory(ObjectHandle after, int limit, ActorRef<TokenReply> replyTo) implements AboutKeys {}
 
     /**
      * Requests a block of AES-GCM encryptions.

@@ -2,6 +2,8 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.admin.ApplicationView;
+import io.craton.hsm.actors.admin.DueRotation;
+import io.craton.hsm.actors.admin.KeySummary;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
@@ -18,6 +20,8 @@ import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.Successor;
+import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.usage.KeyStatistics;
 import java.util.List;
@@ -77,6 +81,19 @@ public sealed interface TokenReply extends ClusterMessage {
     record Statistics(List<KeyStatistics> keys) implements TokenReply {}
 
     record Busiest(TokenUsage usage) implements TokenReply {}
+
+    record RotationRefused(RotationRefusal reason) implements TokenReply {}
+
+    record Planned(Successor plan) implements TokenReply {}
+
+    /** The versions of a key, oldest first. */
+    record Versions(List<KeySummary> versions) implements TokenReply {}
+
+    /** @param nextInMillis the time until something else is due; empty if nothing is planned */
+    record DueRotations(String token, List<DueRotation> due, Optional<Long> nextInMillis) implements TokenReply {}
+
+    /** Paged like {@link Objects}. */
+    record Inventory(String token, List<KeySummary> keys, ObjectHandle reached, boolean isLast) implements TokenReply {}
 
     record Inspected(TokenDetails token) implements TokenReply {}
 

@@ -7,6 +7,8 @@ import io.craton.hsm.actors.access.RateReport;
 import io.craton.hsm.actors.admin.AdminMessage;
 import io.craton.hsm.actors.admin.AdminReply;
 import io.craton.hsm.actors.admin.ApplicationView;
+import io.craton.hsm.actors.admin.DueRotation;
+import io.craton.hsm.actors.admin.KeySummary;
 import io.craton.hsm.actors.admin.MembersAnswer;
 import io.craton.hsm.actors.admin.NewNode;
 import io.craton.hsm.actors.admin.NodeDescription;
@@ -57,6 +59,11 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.Successor;
+import io.craton.hsm.core.rotation.KeyVersion;
+import io.craton.hsm.core.rotation.RotationCommand;
+import io.craton.hsm.core.rotation.RotationRefusal;
+import io.craton.hsm.core.rotation.RotationSchedule;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
@@ -307,8 +314,32 @@ public final class MessageRegistry {
             new Entry(636, EdgeMessage.RecallUses.class),
             new Entry(637, LimitWarnings.class));
 
+    private static final List<Entry> ROTATION = List.of(
+            new Entry(660, TokenMessage.ChangeRotation.class),
+            new Entry(661, TokenMessage.PlanSuccessor.class),
+            new Entry(662, TokenMessage.ListVersions.class),
+            new Entry(663, TokenMessage.ListDueRotations.class),
+            new Entry(664, TokenMessage.ListInventory.class),
+            new Entry(665, TokenReply.RotationRefused.class),
+            new Entry(666, TokenReply.Planned.class),
+            new Entry(667, TokenReply.Versions.class),
+            new Entry(668, TokenReply.DueRotations.class),
+            new Entry(669, TokenReply.Inventory.class),
+            new Entry(670, RotationCommand.Rotate.class),
+            new Entry(671, RotationCommand.Complete.class),
+            new Entry(672, RotationCommand.SetSchedule.class),
+            new Entry(673, RotationCommand.RemoveSchedule.class),
+            new Entry(674, KeyVersion.class),
+            new Entry(675, RotationCommand.Staging.class),
+            new Entry(676, RotationRefusal.class),
+            new Entry(677, Successor.class),
+            new Entry(678, KeySummary.class),
+            new Entry(679, DueRotation.class),
+            new Entry(860, KeyVersion.Stage.class),
+            new Entry(861, RotationSchedule.class));
+
     private static final MessageRegistry STANDARD =
-            new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES, LIMITS)
+            new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES, LIMITS, ROTATION)
                     .flatMap(List::stream)
                     .toList());
 

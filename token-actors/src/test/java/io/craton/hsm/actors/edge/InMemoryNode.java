@@ -72,6 +72,7 @@ public final class InMemoryNode {
     private final HsmService service;
     private final AdminService admin;
     private final KeyUseCollector keyUses;
+    private final RotationService rotation;
     private final ApplicationId officer;
     private long sequence;
     private volatile Duration clockOffset = Duration.ZERO;
@@ -115,6 +116,7 @@ public final class InMemoryNode {
             }
         };
         keyUses = node.keyUses();
+        rotation = node.rotation();
         admin = node.startAdmin(system, consensus.viewOf(NAME), new FakeFacts(NAME), Clock.systemUTC());
         consensus.lead(NAME);
         // The key policy is strict until the node has joined its own cluster.
@@ -224,6 +226,10 @@ public final class InMemoryNode {
 
     public HsmService service() {
         return service;
+    }
+
+    public RotationService rotation() {
+        return rotation;
     }
 
     public KeyUseCollector keyUses() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.TokenView.PinStanding;
 import io.craton.hsm.actors.admin.ApplicationView;
+import io.craton.hsm.actors.admin.DueRotation;
+import io.craton.hsm.actors.admin.KeySummary;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
@@ -24,6 +26,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
@@ -31,10 +34,16 @@ import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.Successor;
+import io.craton.hsm.core.rotation.KeyVersion;
+import io.craton.hsm.core.rotation.RotationCommand;
+import io.craton.hsm.core.rotation.RotationRefusal;
+import io.craton.hsm.core.rotation.RotationSchedule;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
@@ -84,6 +93,10 @@ class TravellingMessagesTest {
             .put(AttributeType.VALUE_LEN, 32)
             .put(AttributeType.LABEL, BLOB)
             .build();
+
+    private static final Successor PLAN = new Successor(Mechanism.AES_KEY_GEN, ATTRIBUTES, Attributes.NONE);
+    private static final KeyVersion VERSION =
+            KeyVersion.first(OBJECT, 2).with(Optional.of(new RotationSchedule(3, 2, true, 1)));
 
     private final ActorTestKit kit = ActorTestKit.create();
     private static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
@@ -219,6 +232,23 @@ class TravellingMessagesTest {
                         replyTo),
                 new TokenMessage.RenewLease("n2", "n2/0011", 9, replyTo),
                 new TokenMessage.DescribeToken(replyTo),
+                new TokenMessage.ChangeRotation(
+                        new RotationCommand.Rotate(
+                                OBJECT,
+                                true,
+                                1,
+                                RotationCommand.Staging.NEVER,
+                                PLAN,
+                                List.of(new NewObject(BLOB, true, BLOB, Optional.of(BLOB))),
+                                BY.user()),
+                        replyTo),
+                new TokenMessage.ChangeRotation(new RotationCommand.Complete(OBJECT, 1, true, BY.user()), replyTo),
+                new TokenMessage.ChangeRotation(new RotationCommand.SetSchedule(OBJECT, 3, 2, true, 1), replyTo),
+                new TokenMessage.ChangeRotation(new RotationCommand.RemoveSchedule(OBJECT), replyTo),
+                new TokenMessage.PlanSuccessor(OBJECT, true, BLOB, replyTo),
+                new TokenMessage.ListVersions(OBJECT, replyTo),
+                new TokenMessage.ListDueRotations(replyTo),
+                new TokenMessage.ListInventory(OBJECT, 5, replyTo),
                 new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
                 new TokenMessage.ReadBusiest(20_000, 5, replyTo),
                 new TokenMessage.InspectToken(replyTo),
@@ -246,6 +276,22 @@ class TravellingMessagesTest {
                 new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21),
                 new TokenReply.SessionFacts(false, Optional.empty(), 4, 21),
                 new TokenReply.LeasedObject(OBJECT, true, BLOB, ATTRIBUTES, Optional.of(BLOB), Optional.empty(), 4, 21),
+                new TokenReply.RotationRefused(RotationRefusal.NOT_DUE),
+                new TokenReply.Planned(PLAN),
+                new TokenReply.Versions(List.of(new KeySummary(
+                        OBJECT,
+                        ATTRIBUTES,
+                        KeyState.ACTIVE,
+                        Optional.of(5L),
+                        new KeyTotals(Optional.of(BY), Optional.of(USES)),
+                        Optional.of(VERSION),
+                        true,
+                        false))),
+                new TokenReply.DueRotations(
+                        "demo",
+                        List.of(new DueRotation(VERSION, "web", Optional.of(RotationRefusal.NO_LOGIN))),
+                        Optional.of(5L)),
+                new TokenReply.Inventory("demo", List.of(), OBJECT, true),
                 new TokenReply.SealedAgain(3),
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,

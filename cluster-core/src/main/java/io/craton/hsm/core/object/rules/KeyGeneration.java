@@ -30,7 +30,7 @@ final class KeyGeneration {
      * FIPS 186-5, section 5.1: the public exponent is between 2^16 and 2^256. If a backend rejects one, the next
      * backend is used.
      */
-    private static final int MIN_EXPONENT_BITS = 17;
+    static final int MIN_EXPONENT_BITS = 17;
 
     static final int MAX_EXPONENT_BITS = 256;
 

@@ -230,6 +230,11 @@ public final class ObjectRules {
                 template);
     }
 
+    /** Whether the attributes are within the size limit of an object. */
+    public static boolean fitsOneObject(Attributes object) {
+        return ValueRules.fitsOneObject(object);
+    }
+
     /** Whether the token must compute a check value for the object. */
     public static boolean wantsCheckValue(Attributes object) {
         return CheckValueRules.wanted(object);

@@ -299,6 +299,7 @@ final class ObjectSchema {
                         AttributeType.VENDOR_KEY_STATE,
                         AttributeType.VENDOR_COPY_OF,
                         AttributeType.VENDOR_DEACTIVATION_TIME)
+                .with(AttributeType.VENDOR_KEY_VERSION, byToken())
                 .with(AttributeType.DERIVE, optional(FREE, NO))
                 .with(AttributeType.ALLOWED_MECHANISMS, optional(NEVER))
                 .with(AttributeType.VENDOR_USAGE_LIMITS, optional(AttributeRule.Change.TIGHTER))

@@ -127,6 +127,13 @@ public enum AlertKind {
             NONE,
             "A certificate or revocation list expires soon",
             "Renew it, for example with 'craton-hsm certificate renew --all'."),
+    ROTATION_OVERDUE(
+            "rotation-overdue",
+            WARNING,
+            TOKEN,
+            LONG,
+            "A key rotation is overdue",
+            "Run 'craton-admin key versions' for the key, and remove the obstacle that the alert names."),
     TLS_FILES_REJECTED(
             "tls-files-rejected",
             WARNING,

@@ -88,6 +88,8 @@ public final class Api {
                                 .routes(),
                         new KeyImportResource(node, sessions).routes(),
                         new KeyStateResource(node).routes(),
+                        new RotationResource(node, sessions).routes(),
+                        new InventoryResource(node, cluster).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)
                 .<Route<?, ?>>map(route -> approvals.before(route))

@@ -190,7 +190,8 @@ public record KeyEntry(
             Optional<Octets> info = key.bytes(AttributeType.PUBLIC_KEY_INFO);
             return (info.isPresent() ? KeyTemplates.publicKey(info.get().toByteArray()) : key)
                     .bytes(AttributeType.MODULUS)
-                    .map(modulus -> new BigInteger(1, modulus.toByteArray()).bitLength());
+                    .map(modulus -> new BigInteger(1, modulus.toByteArray()).bitLength())
+                    .or(() -> key.number(AttributeType.MODULUS_BITS).map(Long::intValue));
         } catch (Der.MalformedException e) {
             return Optional.empty();
         }

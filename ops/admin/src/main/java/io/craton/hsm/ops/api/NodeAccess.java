@@ -4,6 +4,7 @@ import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
@@ -70,6 +71,11 @@ public interface NodeAccess {
 
     /** The counts of key uses on this node. */
     default Optional<KeyUseCollector> keyUses() {
+        return Optional.empty();
+    }
+
+    /** Empty while the node starts or rejoins the cluster. */
+    default Optional<RotationService> rotation() {
         return Optional.empty();
     }
 

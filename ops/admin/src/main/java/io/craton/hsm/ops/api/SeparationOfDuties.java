@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules that keep operators from changing their own permissions, and from avoiding approvals. */
@@ -35,6 +36,17 @@ final class SeparationOfDuties {
             AdminOperation.SIGN_IN_POLICY_SET,
             AdminOperation.APPROVAL_RULE_SET);
 
+    /** A rotation generates a key, deactivates another, and lets the counters of usage limits start again. */
+    private static final List<AdminOperation> ROTATION = List.of(
+            AdminOperation.KEY_ROTATE,
+            AdminOperation.KEY_ROTATION_COMPLETE,
+            AdminOperation.KEY_GENERATE,
+            AdminOperation.KEY_SUSPEND,
+            AdminOperation.KEY_DEACTIVATE,
+            AdminOperation.KEY_COMPROMISE,
+            AdminOperation.KEY_LIMIT_SET,
+            AdminOperation.KEY_LIMIT_REMOVE);
+
     /** For each operation, the others whose effect it can have. Their rules apply to it too. */
     private static final Map<AdminOperation, List<AdminOperation>> SAME_EFFECT = Map.ofEntries(
             Map.entry(AdminOperation.TOKEN_CREATE, List.of(AdminOperation.TOKEN_INIT)),
@@ -50,6 +62,12 @@ final class SeparationOfDuties {
                     AdminOperation.KEY_COMPROMISE, List.of(AdminOperation.KEY_SUSPEND, AdminOperation.KEY_DEACTIVATE)),
             Map.entry(AdminOperation.KEY_LIMIT_SET, List.of(AdminOperation.KEY_LIMIT_REMOVE)),
             Map.entry(AdminOperation.KEY_LIMIT_REMOVE, List.of(AdminOperation.KEY_LIMIT_SET)),
+            Map.entry(AdminOperation.KEY_ROTATE, ROTATION),
+            Map.entry(AdminOperation.KEY_ROTATION_COMPLETE, ROTATION),
+            Map.entry(
+                    AdminOperation.KEY_ROTATION_SET,
+                    Stream.concat(ROTATION.stream(), Stream.of(AdminOperation.KEY_ROTATION_REMOVE))
+                            .toList()),
             Map.entry(AdminOperation.PROVIDER_REMOVE, List.of(AdminOperation.ROLE_REVOKE)));
 
     private SeparationOfDuties() {}

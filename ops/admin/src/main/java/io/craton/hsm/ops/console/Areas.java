@@ -15,7 +15,10 @@ final class Areas {
 
         // Keys and who uses them
         new ApplicationPages(api, writer).addTo(routes);
-        new KeyPages(api, writer).addTo(routes);
+        KeyPages keys = new KeyPages(api, writer);
+        keys.addTo(routes);
+        new RotationPages(api, writer, keys).addTo(routes);
+        new InventoryPages(api, writer).addTo(routes);
         new KeyForms(api, writer).addTo(routes);
         new TokenPages(api, writer).addTo(routes);
         new SessionPages(api, writer).addTo(routes);

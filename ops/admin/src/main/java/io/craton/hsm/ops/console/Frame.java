@@ -39,6 +39,7 @@ public record Frame(
 
         OBJECTS("Keys and access", "/keys", "Keys", 'k', AdminOperation.OBJECT_LIST),
 
+        INVENTORY("Keys and access", "/inventory", "Inventory", 'i', AdminOperation.KEY_INVENTORY),
         APPLICATIONS(
                 "Keys and access", "/applications", "Applications", 'a', AdminOperation.APPLICATION_LIST_REGISTERED),
 

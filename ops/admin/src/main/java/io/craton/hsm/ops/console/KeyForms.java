@@ -84,7 +84,7 @@ final class KeyForms implements Area {
     }
 
     /** Handles repeat in every token, so a form must not act on a token that was opened later, in another tab. */
-    private static void inToken(
+    static void inToken(
             Routes routes, Change change, BiFunction<SignedInRequest, Map<String, String>, FormResult> handler) {
         routes.form(
                 change.path(),

@@ -58,8 +58,7 @@ final class KeyPages implements Area {
                 (request, parameters) -> inToken(request, parameters, token -> key(request, parameters, token)));
     }
 
-    private Page inToken(
-            SignedInRequest request, PageRequest parameters, Function<ConsoleSession.OpenToken, Page> page) {
+    Page inToken(SignedInRequest request, PageRequest parameters, Function<ConsoleSession.OpenToken, Page> page) {
         return request.session()
                 .token()
                 .filter(token -> token.slot().equals(parameters.pathParam("slot")))

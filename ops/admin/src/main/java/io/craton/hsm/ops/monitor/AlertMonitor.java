@@ -12,6 +12,7 @@ import io.craton.hsm.ops.alerts.AlertLog;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.api.ClusterView;
 import io.craton.hsm.ops.api.NodeAccess;
+import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public final class AlertMonitor implements AutoCloseable {
      */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
 
-    private record Inputs(List<NodeAnswer> nodes, List<Finding> pins, SharedAlerts shared) {}
+    private record Inputs(List<NodeAnswer> nodes, List<Finding> pins, List<Finding> rotations, SharedAlerts shared) {}
 
     private final String self;
     private final String clusterName;
@@ -56,6 +57,7 @@ public final class AlertMonitor implements AutoCloseable {
     private final AlertTracker tracker;
     private final AlertExchange exchange;
     private final PinCheck pins;
+    private final RotationScheduler rotations;
     private final DiskCheck disk;
     private final ExpiryCheck expiry;
     private final RejectionCheck rejections;
@@ -67,6 +69,7 @@ public final class AlertMonitor implements AutoCloseable {
 
     private @Nullable Inputs evaluated;
     private long evaluatedNanos;
+    private boolean isMetaLeader;
     private String lastFailure = "";
 
     /**
@@ -77,7 +80,8 @@ public final class AlertMonitor implements AutoCloseable {
             NodeConfiguration configuration,
             NodeAccess node,
             Supplier<Optional<AgreedState<SharedAlerts, AlertEvent>>> state,
-            Supplier<Map<String, Long>> rejectedCalls) {
+            Supplier<Map<String, Long>> rejectedCalls,
+            OperatorTrail trail) {
         long nanos = System.nanoTime();
         this.self = configuration.node().name();
         this.clusterName = configuration.cluster().name();
@@ -90,6 +94,12 @@ public final class AlertMonitor implements AutoCloseable {
         this.pins = new PinCheck(
                 configuration.cluster().slots(),
                 slot -> node.admin().flatMap(admin -> PinCheck.read(admin, slot)),
+                nanos);
+        this.rotations = new RotationScheduler(
+                node::rotation,
+                trail,
+                configuration.audit().keyLabels(),
+                task -> Thread.ofPlatform().daemon().name("craton-rotation").start(task),
                 nanos);
         this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);
         this.expiry = new ExpiryCheck(configuration);
@@ -123,8 +133,9 @@ public final class AlertMonitor implements AutoCloseable {
     private void step() {
         Optional<AgreedState<SharedAlerts, AlertEvent>> available = state.get().filter(exchange::refresh);
         pins.refresh(node.tokenChanges(), System.nanoTime());
+        rotations.poll(node.tokenChanges(), isMetaLeader, System.nanoTime());
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
-        Inputs inputs = new Inputs(nodes, pins.findings(), exchange.known());
+        Inputs inputs = new Inputs(nodes, pins.findings(), rotations.findings(), exchange.known());
         long nanos = System.nanoTime();
         boolean isDue = nanos - evaluatedNanos
                 >= Math.min(IDLE_INTERVAL.toNanos(), settings.delay().toNanos());
@@ -135,14 +146,17 @@ public final class AlertMonitor implements AutoCloseable {
         evaluatedNanos = nanos;
         Instant now = Instant.now();
         ClusterView cluster = ClusterView.of(clusterName, self, nodes, List.of(), node.sealedNodes());
+
+        isMetaLeader = leadsMeta(cluster);
         Optional<DiskSpace> space = disk.measure();
         tracker.update(findings(cluster, space, now, nanos), exchange.startTimes(), now, nanos);
         List<String> members = nodes.stream().map(NodeAnswer::node).toList();
         node.alerts()
                 .post(new AlertBoard.Evaluation(all(members), exchange.known().lastBackup(), space));
         // Until all tokens have been read, a report would drop their alerts and lose the start times.
-        Optional<List<Alert>> shared =
-                leadsMeta(cluster) && pins.isComplete() ? Optional.of(tracker.shared()) : Optional.empty();
+        Optional<List<Alert>> shared = isMetaLeader && pins.isComplete() && rotations.isComplete()
+                ? Optional.of(tracker.shared())
+                : Optional.empty();
         available.ifPresent(
                 it -> exchange.write(it, new AlertExchange.Report(tracker.local(), shared, members), now, nanos));
     }
@@ -156,6 +170,7 @@ public final class AlertMonitor implements AutoCloseable {
                 .filter(problem -> !problem.isEmpty())
                 .ifPresent(problem -> found.add(Finding.shared(AlertKind.BACKUP_FAILED, clusterName, problem + ".")));
         found.addAll(pins.findings());
+        found.addAll(rotations.findings());
         space.flatMap(disk::check).ifPresent(found::add);
         found.addAll(expiry.check(now));
         node.admin()

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -94,6 +95,11 @@ final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public AlertBoard alerts() {
         return new AlertBoard();
+    }
+
+    @Override
+    public Optional<RotationService> rotation() {
+        return Optional.of(node.rotation());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.Input;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -57,6 +58,8 @@ public final class KeyFixture implements AutoCloseable {
                     new KeyDetailResource(fixture, fixture.sessions, false).routes(),
                     new KeyImportResource(fixture, fixture.sessions).routes(),
                     new KeyStateResource(fixture).routes(),
+                    new RotationResource(fixture, fixture.sessions).routes(),
+                    new InventoryResource(fixture, "test").routes(),
                     new UsageResource(fixture).routes())
             .flatMap(List::stream)
             .toList();
@@ -163,5 +166,32 @@ public final class KeyFixture implements AutoCloseable {
     @Override
     public void close() {
         fixture.close();
+    }
+
+    /** Sends one request in the operator's token session. */
+    public <R> Outcome<R> ask(Function<SessionHandle, HsmRequest<R>> request) {
+        TokenSession open =
+                fixture.sessions.find(session, caller.operator().id()).orElseThrow();
+        return open.use(
+                System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
+                call -> fixture.hsm.ask(call, request.apply(open.handle())));
+    }
+
+    public InMemoryNode token() {
+        return fixture.node;
+    }
+
+    /** Logs the operator out of the token, and keeps the session. */
+    public void logOut() {
+        assertThat(ask(HsmRequest.Logout::new).isDone()).isTrue();
+    }
+
+    public void logIn() {
+        assertThat(ask(handle -> new HsmRequest.Login(
+                                handle,
+                                io.craton.hsm.core.id.Role.USER,
+                                Fixture.pin("1234").into(fixture.hsm.secrets())))
+                        .isDone())
+                .isTrue();
     }
 }

@@ -66,6 +66,11 @@ public final class OperatorTrail {
         var _ = trail.writeSoon(new AuditEntry(clock.instant(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""));
     }
 
+    /** Like {@link #write}, for a change that the node has made on a schedule. */
+    public boolean writeAsNode(Act act, String result) {
+        return trail.write(new AuditEntry(clock.instant(), Actor.Itself.NODE, act, result, ""));
+    }
+
     /** Records a refused request asynchronously. */
     public void refused(Actor.Person person, Act act, String reason, String request) {
         var _ = trail.writeSoon(new AuditEntry(clock.instant(), person, act, reason, request));

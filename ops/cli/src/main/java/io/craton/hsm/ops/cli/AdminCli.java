@@ -31,7 +31,7 @@ import picocli.CommandLine.ScopeType;
         footerHeading = "%n",
         footer = {
             "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node"
-                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert."
+                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding."
         })
 public final class AdminCli {
     @Option(

@@ -32,6 +32,10 @@ import picocli.CommandLine.Option;
             KeyStateCommands.Deactivate.class,
             KeyStateCommands.Compromise.class,
             KeyCommands.Destroy.class,
+            RotationCommands.Rotate.class,
+            RotationCommands.Versions.class,
+            RotationCommands.class,
+            InventoryCommand.class,
             KeyUsageCommand.class,
             KeyCommands.Busiest.class
         })

@@ -31,7 +31,7 @@ final class KeyText {
                 + (key.has("unusable") ? ", " + key.path("unusable").asText() : "");
     }
 
-    private static String[] texts(JsonNode row, String... fields) {
+    static String[] texts(JsonNode row, String... fields) {
         return Stream.of(fields)
                 .map(row::path)
                 .map(value -> value.isArray() ? ClusterText.joined(value) : value.asText())

@@ -31,5 +31,8 @@ public final class ExitCode {
     /** A critical alert is active. */
     public static final int CRITICAL_ALERT = 9;
 
+    /** A key does not meet a policy of the inventory. */
+    public static final int POLICY_FINDING = 10;
+
     private ExitCode() {}
 }

@@ -8,6 +8,7 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
@@ -139,7 +140,12 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 group -> Optional.ofNullable(serving)
                         .flatMap(parts -> parts.keys().left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised));
-        this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, this::rejectedCalls);
+        this.monitor = new AlertMonitor(
+                configuration,
+                access(),
+                this::sharedAlerts,
+                this::rejectedCalls,
+                foundation.audit().operators());
         this.backups =
                 NodeBackups.scheduler(configuration, foundation, () -> Optional.ofNullable(serving), groups, monitor);
     }
@@ -362,6 +368,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
                         audit.exports(),
                         ClusteredNode.this::auditTree,
                         audit::problems);
+            }
+
+            @Override
+            public Optional<RotationService> rotation() {
+                return Optional.ofNullable(serving).map(ServingParts::rotation);
             }
 
             @Override

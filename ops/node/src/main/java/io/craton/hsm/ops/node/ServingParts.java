@@ -13,6 +13,7 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.downing.LeaseSetup;
+import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
@@ -318,6 +319,10 @@ final class ServingParts implements AutoCloseable {
 
     ApplicationService applications() {
         return applications;
+    }
+
+    RotationService rotation() {
+        return node.rotation();
     }
 
     KeyUseCollector keyUses() {

@@ -109,6 +109,7 @@ final class AlertTriggers {
             case TLS_FILES_REJECTED ->
                 new Caused(victim, replace(configuration.tls().privateKey(), "not a key\n"));
             case PIN_LOCKED -> new Caused(cluster.token(), sendWrongPins(5));
+            case ROTATION_OVERDUE -> new Caused(cluster.token(), scheduleStagedRotation());
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
@@ -151,6 +152,13 @@ final class AlertTriggers {
             admin.doneWhenAvailable("cluster key protect file --yes --wait 120");
             restartVictim();
         };
+    }
+
+    private Repair scheduleStagedRotation() {
+        String login = " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
+        admin.doneWhenAvailable("key generate --type aes --label overdue" + login);
+        admin.doneWhenAvailable("key rotation set overdue --every 1d --first 0 --stage" + login);
+        return () -> admin.doneWhenAvailable("key rotation remove overdue" + login);
     }
 
     private Repair drain() {

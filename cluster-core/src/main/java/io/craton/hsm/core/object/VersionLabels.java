@@ -1,0 +1,49 @@
+package io.craton.hsm.core.object;
+
+import io.craton.hsm.core.Octets;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * The labels of the versions of a rotated key. The current version has the name of the key as its label. The others
+ * have a suffix, as in {@code web.v1}, because many programs list all keys and refuse or confuse equal labels.
+ */
+public final class VersionLabels {
+    private VersionLabels() {}
+
+    /** The label of a version that is not current. An object without a label stays without one. */
+    public static Octets labelOf(Octets name, long version) {
+        if (name.isEmpty()) {
+            return name;
+        }
+        byte[] suffix = suffix(version);
+        byte[] label = Arrays.copyOf(name.toByteArray(), name.length() + suffix.length);
+        System.arraycopy(suffix, 0, label, name.length(), suffix.length);
+        return Octets.wrap(label);
+    }
+
+    /** The label without the suffix of this version, if it has it. */
+    public static Octets nameOf(Octets label, long version) {
+        int end = label.length();
+        long rest = version;
+        // Grants are checked on the signing path, so a label without the suffix allocates nothing.
+        for (; rest > 0 && end > 0 && label.at(end - 1) == '0' + rest % 10; rest /= 10) {
+            end--;
+        }
+        return rest == 0 && end > 2 && label.at(end - 1) == 'v' && label.at(end - 2) == '.'
+                ? Octets.copyOf(label.toByteArray(), 0, end - 2)
+                : label;
+    }
+
+    /** The label of an object without its version suffix. Only the token can give an object a version. */
+    public static Octets nameOf(Attributes object) {
+        Octets label = object.bytes(AttributeType.LABEL).orElse(Octets.EMPTY);
+        return object.number(AttributeType.VENDOR_KEY_VERSION)
+                .map(version -> nameOf(label, version))
+                .orElse(label);
+    }
+
+    private static byte[] suffix(long version) {
+        return (".v" + version).getBytes(StandardCharsets.US_ASCII);
+    }
+}

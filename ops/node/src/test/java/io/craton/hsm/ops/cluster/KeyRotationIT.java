@@ -1,0 +1,125 @@
+package io.craton.hsm.ops.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests docs/operate/key-rotation.md and key-inventory.md, and what real clients see of a rotated key. */
+@Tag("cluster")
+@Timeout(600)
+class KeyRotationIT {
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
+
+    /** Signs with the key that a URI finds by its label, and checks the signature against the new certificate. */
+    private static final String OPENSSL = """
+            export PKCS11_MODULE_PATH="$MODULE"
+            openssl dgst -sha256 -engine pkcs11 -keyform engine -out www.sig \\
+                -sign "pkcs11:token=$TOKEN;object=www;type=private?pin-value=$(cat "$CRATON_USER_PIN_FILE")" www.csr
+            openssl x509 -in www.pem -pubkey -noout > www.pub
+            openssl dgst -sha256 -verify www.pub -signature www.sig www.csr
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void everyCommandOfThePagesWorksAndOpenSslGetsTheNewVersion() throws IOException {
+        TestCluster cluster = TestCluster.shared().withOwnToken("rotation-page");
+        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
+        String script =
+                (commands("key-rotation.md") + commands("key-inventory.md")).replace("$CRATON_TOKEN", cluster.token());
+
+        String output = cluster.run(
+                Map.of(
+                        "CRATON_HOME",
+                        cluster.home().toString(),
+                        "CRATON_ADMIN_CONFIG",
+                        directory.resolve("shell.conf").toString(),
+                        "MODULE",
+                        cluster.module().toString(),
+                        "TOKEN",
+                        cluster.token()),
+                Duration.ofMinutes(8),
+                "bash",
+                "-ec",
+                "cd '" + directory + "'\n" + script + OPENSSL);
+
+        assertThat(output).contains("orders.v1", "is staged", "is now current", "quantum-vulnerable", "Verified OK");
+        String bom = Files.readString(directory.resolve("cbom.json"));
+        assertThat(bom).contains("www.v1", "algorithm/EC-P-256", "algorithm/AES-256");
+        assertThat(CbomSchema.errors(bom)).isEmpty();
+        assertThat(CbomSchema.errors(bom.replace("secret-key", "secret")))
+                .as("the schema is applied")
+                .isNotEmpty();
+        AdminProgram admin = AdminProgram.demo(cluster, directory);
+        assertThat(admin.run("key inventory --policy cnsa-2 --fail-on violation" + login(cluster))
+                        .exitCode())
+                .isEqualTo(ExitCode.POLICY_FINDING);
+    }
+
+    @Test
+    @Tag("long")
+    void rotatesOnScheduleAfterTheLeaderHasFailedAndJavaSeesEveryVersion() throws IOException {
+        try (TestCluster cluster = TestCluster.up(3)) {
+            AdminProgram admin = AdminProgram.demo(cluster, directory);
+            admin.doneWhenAvailable("key generate --type aes --label orders" + login(cluster));
+            admin.doneWhenAvailable("key rotation set orders --every 1d --first 10s --overlap 1s" + login(cluster));
+            cluster.signal(cluster.settledLeader(), "KILL");
+
+            // Only an application that stays logged in lets the cluster create the successor.
+            LoopClient holder = cluster.loop(cluster.home().resolve("client.conf"), "sign", "holder", 300);
+            try {
+                await().atMost(DEADLINE)
+                        .pollInterval(Duration.ofSeconds(2))
+                        .untilAsserted(
+                                () -> assertThat(admin.run("key inventory").out())
+                                        .containsPattern("orders.v1 .* deactivated"));
+            } finally {
+                holder.kill();
+            }
+
+            await().atMost(DEADLINE)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(admin.run("audit search --operation RotateKey")
+                                    .out())
+                            .contains("RotateKey"));
+            Path provider = Files.writeString(
+                    directory.resolve("java.conf"), "name = Craton\nslotListIndex = 0\nlibrary = " + cluster.module());
+            String aliases = ClientCommand.of(
+                            cluster,
+                            Path.of(System.getProperty("java.home"), "bin", "keytool")
+                                    .toString())
+                    .and("-list", "-keystore", "NONE", "-storetype", "PKCS11", "-storepass:file", cluster.pinFile())
+                    .and("-addprovider", "SunPKCS11", "-providerarg", provider)
+                    .run();
+            assertThat(aliases)
+                    .contains("orders, SecretKeyEntry", "orders.v1, SecretKeyEntry")
+                    .doesNotContain("orders.v2");
+        }
+    }
+
+    private static String commands(String page) throws IOException {
+        return Pattern.compile("(?s)```\n(.*?)```")
+                .matcher(Files.readString(Repository.resolve("docs/operate/" + page)))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+
+    private static String login(TestCluster cluster) {
+        return " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
+    }
+}
