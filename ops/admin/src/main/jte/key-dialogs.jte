@@ -7,7 +7,7 @@
   @template.ui.dialog(frame = frame, label = "Generate key", style = "primary", action = "/slots/" + slot + "/generate", cli = "craton-admin key generate --slot " + slot + " --type TYPE --label LABEL", content = @`
     <p class="muted">The key is generated in the HSM and can never be exported.</p>
     @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the key by its label.")
-    @template.ui.select(label = "Type", name = "type", options = List.of("ec", "EC key pair", "rsa", "RSA key pair", "ed25519", "Ed25519 key pair", "aes", "AES key", "generic-secret", "HMAC key"))
+    @template.ui.select(label = "Type", name = "type", options = List.of("ec", "EC key pair", "rsa", "RSA key pair", "ed25519", "Ed25519 key pair", "hss", "HSS key pair (stateful)", "xmss", "XMSS key pair (stateful)", "aes", "AES key", "generic-secret", "HMAC key"))
     <div class="fields" data-when="type=ec">
       @template.ui.select(label = "Curve", name = "curve", options = List.of("P-256", "P-256", "P-384", "P-384", "P-521", "P-521", "secp256k1", "secp256k1", "brainpoolP256r1", "brainpoolP256r1", "brainpoolP384r1", "brainpoolP384r1", "brainpoolP512r1", "brainpoolP512r1"))
       @template.ui.select(label = "Usage", name = "usage", options = List.of("sign", "Sign", "derive", "Agree on keys (ECDH)"))
@@ -15,6 +15,12 @@
     <div class="fields" data-when="type=rsa">
       @template.ui.select(label = "Size", name = "bits", value = "3072", options = List.of("2048", "2048 bits", "3072", "3072 bits", "4096", "4096 bits"))
       @template.ui.select(label = "Usage", name = "usage", options = List.of("sign", "Sign", "encrypt", "Decrypt", "wrap", "Unwrap keys", "sign,encrypt", "Sign and decrypt"))
+    </div>
+    <div class="fields" data-when="type=hss">
+      @template.ui.select(label = "Signatures", name = "parameters", hint = "The key cannot sign after a restore or recovery.", options = List.of("H10/W4+H10/W4", "1,048,576 (H10/W4+H10/W4)", "H15/W4", "32,768 (LMS, H15/W4)", "H10/W8", "1,024 (LMS, H10/W8)"))
+    </div>
+    <div class="fields" data-when="type=xmss">
+      @template.ui.select(label = "Signatures", name = "parameters", hint = "The key cannot sign after a restore or recovery.", options = List.of("XMSS-SHA2_10_256", "1,024 (XMSS-SHA2_10_256)", "XMSSMT-SHA2_20/2_256", "1,048,576 (XMSSMT-SHA2_20/2_256)"))
     </div>
     <div class="fields" data-when="type=aes">
       @template.ui.select(label = "Size", name = "bits", options = List.of("256", "256 bits", "192", "192 bits", "128", "128 bits"))

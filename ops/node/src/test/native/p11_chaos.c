@@ -4,6 +4,7 @@
  *   p11_chaos MODULE TOKEN PIN_FILE work CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE sign CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE session CLIENT CLIENTS SEED SECONDS
+ *   p11_chaos MODULE TOKEN PIN_FILE leaves CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE login CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE guess CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE look CLIENT CLIENTS ROUNDS -
@@ -14,6 +15,8 @@
  * out of its own token, tries wrong PINs in between, and queries the state each time. "guess" tries wrong PINs until
  * the PIN is locked or the time is up, and then tries the correct PIN once. "session" has no rounds: its threads
  * create, read, change, use and destroy session keys, labelled sCLIENT-NUMBER, until the time is up or it gets SIGTERM.
+ * "leaves" signs different messages with one HSS key, which client 0 generates, and reports a hash of each one-time
+ * signature under the label leaf-KEY-LEVEL-INDEX.
  * Output:
  *
  *   START END OPERATION LABEL VALUE RESULT
@@ -48,6 +51,11 @@
 #define SESSION_THREADS 2
 /* "session" remembers this many keys. It has destroyed the older half. */
 #define RECENT_KEYS 32
+#define LEAF_PAUSE_NANOS 150000000L
+/* Each level has LMS_SHA256_M32_H5 and LMOTS_SHA256_N32_W2, whose small trees change often. */
+#define HSS_LEVELS 4
+#define LMS_SIGNATURE_BYTES 4460
+#define LMS_KEY_BYTES 56
 
 static CK_FUNCTION_LIST *p11;
 static _Thread_local CK_SESSION_HANDLE session;
@@ -400,6 +408,86 @@ static void sign_only(const char *token, uint64_t clients, double seconds) {
     }
 }
 
+static void generate_hss_key(const char *label) {
+    CK_MECHANISM mechanism = {CKM_HSS_KEY_PAIR_GEN, NULL, 0};
+    CK_ULONG levels = HSS_LEVELS, trees[HSS_LEVELS] = {5, 5, 5, 5}, leaves[HSS_LEVELS] = {2, 2, 2, 2};
+    CK_ATTRIBUTE template[] = {
+        {CKA_TOKEN, &yes, 1}, {CKA_LABEL, (void *)label, strlen(label)}, {CKA_HSS_LEVELS, &levels, sizeof levels},
+        {CKA_HSS_LMS_TYPES, trees, sizeof trees}, {CKA_HSS_LMOTS_TYPES, leaves, sizeof leaves}};
+    CK_OBJECT_HANDLE public_key, key;
+    long long start = now_nanos();
+    CK_RV rv = p11->C_GenerateKeyPair(session, &mechanism, NULL, 0, template, sizeof template / sizeof *template, &public_key, &key);
+    say(start, "number", "made", rv == CKR_OK ? key >> 1 : 0, rv);
+}
+
+/* Unlike find, it records nothing. */
+static CK_OBJECT_HANDLE find_hss_key(const char *label) {
+    CK_ATTRIBUTE wanted = {CKA_LABEL, (void *)label, strlen(label)};
+    CK_OBJECT_HANDLE key = 0;
+    CK_ULONG count = 0;
+    if (p11->C_FindObjectsInit(session, &wanted, 1) == CKR_OK) {
+        p11->C_FindObjects(session, &key, 1, &count);
+        p11->C_FindObjectsFinal(session);
+    }
+    return count == 1 ? key : 0;
+}
+
+/* FNV-1a */
+static uint64_t hash_of(const CK_BYTE *bytes, size_t size) {
+    uint64_t hash = 0xcbf29ce484222325u;
+    for (size_t i = 0; i < size; i++) {
+        hash = (hash ^ bytes[i]) * 0x100000001b3u;
+    }
+    return hash;
+}
+
+/* Reports the one-time signature of each level, unless it is the same as in this client's previous signature. */
+static void sign_with_leaf(CK_OBJECT_HANDLE key) {
+    static uint64_t previous[HSS_LEVELS];
+    CK_MECHANISM mechanism = {CKM_HSS, NULL, 0};
+    CK_BYTE signature[4 + HSS_LEVELS * (LMS_SIGNATURE_BYTES + LMS_KEY_BYTES)];
+    CK_ULONG length = sizeof signature;
+    uint64_t message = draw();
+    long long start = now_nanos();
+    CK_RV rv = p11->C_SignInit(session, &mechanism, key);
+    if (rv == CKR_OK) {
+        rv = p11->C_Sign(session, (CK_BYTE *)&message, sizeof message, signature, &length);
+    }
+    if (rv != CKR_OK) {
+        say(start, "leaf", "leaf-unknown", 0, rv);
+        return;
+    }
+    unsigned index = 0;
+    for (int level = 0; level < HSS_LEVELS; level++) {
+        const CK_BYTE *part = signature + 4 + level * (LMS_SIGNATURE_BYTES + LMS_KEY_BYTES);
+        uint64_t hash = hash_of(part, LMS_SIGNATURE_BYTES);
+        char label[LABEL_SIZE];
+        index = index << 5 | part[3];
+        snprintf(label, sizeof label, "leaf-%lu-%d-%u", key, level, index);
+        if (hash != previous[level]) {
+            say(start, "leaf", label, hash, rv);
+        }
+        previous[level] = hash;
+    }
+}
+
+static void use_leaves(const char *token, uint64_t client, double seconds) {
+    long long end = now_nanos() + (long long)(seconds * 1e9);
+    CK_OBJECT_HANDLE key = 0;
+    while (now_nanos() < end) {
+        rest_for(LEAF_PAUSE_NANOS);
+        if (!ensure_session(token)) {
+            continue;
+        }
+        key = key ? key : find_hss_key("hss");
+        if (key) {
+            sign_with_leaf(key);
+        } else if (client == 0) {
+            generate_hss_key("hss");
+        }
+    }
+}
+
 /* What the threads of "session" share. */
 static struct {
     const char *token;
@@ -531,7 +619,7 @@ static void look(const char *token, uint64_t clients, long long rounds) {
 
 int main(int argc, char **argv) {
     if (argc != 9) {
-        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|login|guess CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
+        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|leaves|login|guess CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
         return 2;
     }
     void *module = dlopen(argv[1], RTLD_NOW | RTLD_LOCAL);
@@ -557,6 +645,8 @@ int main(int argc, char **argv) {
         sign_only(token, clients, atof(argv[8]));
     } else if (strcmp(task, "session") == 0) {
         work_in_sessions(token, client, atof(argv[8]));
+    } else if (strcmp(task, "leaves") == 0) {
+        use_leaves(token, client, atof(argv[8]));
     } else if (strcmp(task, "login") == 0) {
         log_in_and_out(token, atof(argv[8]));
     } else if (strcmp(task, "guess") == 0) {

@@ -81,7 +81,7 @@ static const struct entry entries[] = {
     {"C_DigestKey", {GOES_ON, CKR_KEY_HANDLE_INVALID, CKR_KEY_INDIGESTIBLE, CKR_KEY_SIZE_RANGE}},
     {"C_DigestFinal", {PRODUCES}},
     {"C_SignInit", {USES_KEY}},
-    {"C_Sign", {PRODUCES, CKR_DATA_LEN_RANGE, CKR_PENDING, CKR_USER_NOT_LOGGED_IN}},
+    {"C_Sign", {PRODUCES, CKR_DATA_LEN_RANGE, CKR_KEY_EXHAUSTED, CKR_PENDING, CKR_USER_NOT_LOGGED_IN}},
     {"C_SignUpdate", {GOES_ON, CKR_DATA_LEN_RANGE, CKR_USER_NOT_LOGGED_IN}},
     {"C_SignFinal", {PRODUCES, CKR_USER_NOT_LOGGED_IN}},
     {"C_SignRecoverInit", {RECOVERS}},

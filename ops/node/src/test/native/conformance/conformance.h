@@ -56,6 +56,7 @@ void test_digests(void);
 void test_messages(void);
 void test_transport(void);
 void test_encapsulation(void);
+void test_stateful(void);
 void test_states(void);
 void test_asynchronous(void);
 void test_compatibility(void);

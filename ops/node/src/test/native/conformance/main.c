@@ -89,6 +89,7 @@ int main(int argc, char **argv) {
     run("messages", test_messages);
     run("keys under other keys, and derived ones", test_transport);
     run("keys that two sides share", test_encapsulation);
+    run("stateful signatures", test_stateful);
     run("saved states, and two operations at once", test_states);
     run("asynchronous sessions", test_asynchronous);
     run("calls that common programs make", test_compatibility);

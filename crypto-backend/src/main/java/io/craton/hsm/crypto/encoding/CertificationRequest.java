@@ -8,6 +8,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Der;
 import java.net.InetAddress;
@@ -76,6 +77,9 @@ public final class CertificationRequest {
                 case 384 -> new Scheme(Mechanism.ECDSA_SHA384, Octets.ofHex("06082a8648ce3d040303"));
                 default -> new Scheme(Mechanism.ECDSA_SHA512, Octets.ofHex("06082a8648ce3d040304"));
             });
+        }
+        if (type.isStateful()) {
+            return Optional.of(new Scheme(Mechanism.valueOf(type.name()), StatefulPublicKey.identifier(type)));
         }
         Map<KeyType, Mechanism> pure = Map.of(
                 KeyType.EC_EDWARDS,

@@ -25,12 +25,13 @@ final class KeyResource {
     private static final int DEFAULT_SECRET_BITS = 256;
 
     /**
-     * @param type {@code rsa}, {@code ec}, {@code ed25519}, {@code aes} or {@code generic-secret}
+     * @param type {@code rsa}, {@code ec}, {@code ed25519}, {@code hss}, {@code xmss}, {@code aes} or {@code generic-secret}
      * @param id hexadecimal; default: random for a key pair, none for a secret key
      * @param bits the size of an RSA modulus (default 3072) or a secret key (default 256)
      * @param curve the name of a {@link NamedCurve}, such as {@code p-384}; default {@code p-256}
      * @param usage {@code sign}, {@code encrypt}, {@code wrap} or {@code derive}, or several with commas; the default
      *     depends on the type
+     * @param parameters of an HSS key, such as {@code H10/W8+H5/W8}; or the name of an XMSS or XMSS^MT parameter set
      */
     record KeyRequest(
             String type,
@@ -38,7 +39,8 @@ final class KeyResource {
             @Nullable String id,
             @Nullable Integer bits,
             @Nullable String curve,
-            @Nullable String usage) {}
+            @Nullable String usage,
+            @Nullable String parameters) {}
 
     /**
      * @param publicKey absent for a secret key
@@ -79,6 +81,7 @@ final class KeyResource {
             case "ec" ->
                 "the EC" + namedCurve(request).map(curve -> " " + curve).orElse("");
             case "ed25519" -> "the Ed25519";
+            case "hss", "xmss" -> "the stateful " + ChangeSummary.quote(StatefulKeyChoice.name(request));
             case "aes" -> "the AES-" + secretBits;
             case "generic-secret" -> "the " + secretBits + "-bit secret";
             default -> "the " + ChangeSummary.quote(request.type());
@@ -122,11 +125,18 @@ final class KeyResource {
                         KeyType.EC_EDWARDS,
                         Mechanism.EC_EDWARDS_KEY_PAIR_GEN,
                         size.put(AttributeType.EC_PARAMS, ParameterSet.ED25519.identifier())));
+            case "hss", "xmss" ->
+                StatefulKeyChoice.scheme(request)
+                        .then(scheme -> RouteResult.of(new Kind(
+                                scheme.keyType(),
+                                Mechanism.valueOf(scheme.keyType() + "_KEY_PAIR_GEN"),
+                                scheme.attributes().toBuilder())));
             case "aes" -> secretKind(request, KeyType.AES, Mechanism.AES_KEY_GEN);
             case "generic-secret" -> secretKind(request, KeyType.GENERIC_SECRET, Mechanism.GENERIC_SECRET_KEY_GEN);
             default ->
                 RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST, "The type must be rsa, ec, ed25519, aes or generic-secret.");
+                        ProblemKind.MALFORMED_REQUEST,
+                        "The type must be rsa, ec, ed25519, hss, xmss, aes or generic-secret.");
         };
     }
 
@@ -158,10 +168,13 @@ final class KeyResource {
 
     private static RouteResult<Generated> pair(
             TokenAccess access, Kind kind, Function<ObjectClass, Attributes.Builder> common, String id) {
-        Attributes publicKey =
-                common.apply(ObjectClass.PUBLIC_KEY).putAll(kind.size().build()).build();
-        Attributes privateKey =
-                NewKeys.protectedKey(common.apply(ObjectClass.PRIVATE_KEY).build());
+        // Only HSS has its parameters in the template of the private key.
+        ObjectClass sized = kind.type() == KeyType.HSS ? ObjectClass.PRIVATE_KEY : ObjectClass.PUBLIC_KEY;
+        Function<ObjectClass, Attributes> template = objectClass -> common.apply(objectClass)
+                .putAll(objectClass == sized ? kind.size().build() : Attributes.NONE)
+                .build();
+        Attributes publicKey = template.apply(ObjectClass.PUBLIC_KEY);
+        Attributes privateKey = NewKeys.protectedKey(template.apply(ObjectClass.PRIVATE_KEY));
         return access.ask(session -> new HsmRequest.GenerateKeyPair(
                         session, kind.mechanism(), Template.of(publicKey), Template.of(privateKey)))
                 .then(pair -> RouteResult.of(

@@ -4,6 +4,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -31,6 +32,11 @@ final class KeyWords {
                             ? "Can be exported, wrapped with another key."
                             : "Can be exported in plain text.");
         }
+        StatefulScheme.of(key)
+                .ifPresent(scheme -> sentences.add(String.format(
+                        Locale.ROOT,
+                        "Stateful: can sign %,d times in total, and never after a restore or recovery.",
+                        scheme.signatures())));
         if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
             sentences.add("Needs the user PIN for each use.");
         } else if (!key.flag(AttributeType.PRIVATE)) {

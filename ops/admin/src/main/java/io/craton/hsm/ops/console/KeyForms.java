@@ -23,7 +23,7 @@ final class KeyForms implements Area {
             .with("pin");
     private static final Change GENERATE = Change.of(
                     "/slots/{slot}/generate", AdminOperation.KEY_GENERATE, KEYS, "Key generated.")
-            .with(List.of("type", "label", "id", "bits", "curve", "usage"), List.of("bits"));
+            .with(List.of("type", "label", "id", "bits", "curve", "usage", "parameters"), List.of("bits"));
     private static final Change IMPORT = Change.of("/slots/{slot}/import", AdminOperation.KEY_IMPORT, KEYS, "")
             .with("pem", "label", "id", "usage");
     private static final Change ADD_CERTIFICATE = Change.of(

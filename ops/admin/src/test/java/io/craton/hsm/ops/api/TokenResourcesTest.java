@@ -180,6 +180,26 @@ class TokenResourcesTest {
     }
 
     @Test
+    void createsStatefulKeysWithSupportedParameters() {
+        String session = open(USER_PIN);
+
+        value(stateful(session, "hss", "h5/w2+h5/w1"), Generated.class);
+        value(stateful(session, "xmss", "XMSSMT-SHA2_20/4_192"), Generated.class);
+        assertRefused(stateful(session, "hss", "H7/W2"), 400, null);
+        assertRefused(stateful(session, "hss", "H25/W8"), 400, null);
+        assertRefused(stateful(session, "xmss", "H5/W2"), 400, null);
+    }
+
+    private RouteResult<?> stateful(String session, String type, String parameters) {
+        return call(
+                "POST",
+                SESSIONS + "/keys",
+                new KeyRequest(type, type, null, null, null, null, parameters),
+                "token-session",
+                session);
+    }
+
+    @Test
     void createsNoKeyWithoutAPin() {
         Opened opened = value(open((Pin) null), Opened.class);
         assertRefused(make(opened.tokenSession(), "aes", null, null, null), 409, "USER_NOT_LOGGED_IN");
@@ -283,7 +303,7 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 SESSIONS + "/keys",
-                new KeyRequest(type, "a label", id, bits, curve, null),
+                new KeyRequest(type, "a label", id, bits, curve, null, null),
                 "token-session",
                 session);
     }

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.stream.StreamSupport;
@@ -171,7 +172,7 @@ final class ObjectCommands {
                 names = "--type",
                 required = true,
                 paramLabel = "TYPE",
-                description = "Key type: rsa, ec, ed25519, aes or generic-secret.")
+                description = "Key type: rsa, ec, ed25519, hss, xmss, aes or generic-secret.")
         private String type = "";
 
         @Option(names = "--label", required = true, paramLabel = "TEXT", description = "Key label.")
@@ -195,6 +196,13 @@ final class ObjectCommands {
                 description = "Curve of an EC key, for example p-384 or brainpoolP256r1 (default: p-256).")
         private @Nullable String curve;
 
+        @Option(
+                names = "--parameters",
+                paramLabel = "SET",
+                description = "Parameters of an HSS key (default: H10/W4+H10/W4), or of an XMSS or XMSS^MT key"
+                        + " (default: XMSS-SHA2_10_256). They fix how often the key can sign.")
+        private @Nullable String parameters;
+
         @Option(names = "--usage", paramLabel = "LIST", description = KeyCommands.USAGE_HELP)
         private @Nullable String usage;
 
@@ -216,6 +224,9 @@ final class ObjectCommands {
                 if (curve != null) {
                     body.put("curve", curve);
                 }
+                if (parameters != null) {
+                    body.put("parameters", parameters);
+                }
                 if (usage != null) {
                     body.put("usage", usage);
                 }
@@ -233,7 +244,7 @@ final class ObjectCommands {
 
         /** Programs match the two keys of a pair by their ID. It has to be unique, but is not secret. */
         static @Nullable String defaultId(String type) {
-            return type.equals("rsa") || type.equals("ec") || type.equals("ed25519")
+            return Set.of("rsa", "ec", "ed25519", "hss", "xmss").contains(type)
                     ? UUID.randomUUID().toString().replace("-", "")
                     : null;
         }

@@ -65,6 +65,9 @@ class ChaosIT {
             print(findings);
             assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
             assertThat(findings.observations().size() - findings.unanswered()).isGreaterThan(TIME.toSeconds() * 10);
+            assertThat(findings.observations())
+                    .as("signatures of the HSS key")
+                    .anyMatch(each -> each.act() == Act.LEAF && each.result() == Result.OK);
             if (cluster.clients().receipts().restored() == 0) {
                 receiptsRestoreChanges(cluster, node -> cluster.network().isolate(node));
             }
@@ -195,8 +198,10 @@ class ChaosIT {
         }
         Set<String> recorded = new HashSet<>();
         try {
-            new Search(null, null, null, "CreateObject", "Success", null, null, Search.Names.ANY)
-                    .in(logs.get(), record -> recorded.addAll(record.objects()) || true);
+            for (String operation : List.of("CreateObject", "GenerateKeyPair")) {
+                new Search(null, null, null, operation, "Success", null, null, Search.Names.ANY)
+                        .in(logs.get(), record -> recorded.addAll(record.objects()) || true);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -81,6 +81,8 @@ final class ChaosRun {
                 .forEach(node -> ofOthers.add(cluster.clients().start("sign", Token.SHARED, node - 1, node, work)));
         cluster.all()
                 .forEach(node -> ofOthers.add(cluster.clients().start("session", Token.SHARED, node - 1, node, work)));
+        cluster.all()
+                .forEach(node -> ofOthers.add(cluster.clients().start("leaves", Token.SHARED, node - 1, node, work)));
         ofOthers.add(cluster.clients().start("login", Token.LOGINS, 0, 1, work));
         List<Observation> all = new ArrayList<>();
         List<InjectedFault> injected = new ArrayList<>();

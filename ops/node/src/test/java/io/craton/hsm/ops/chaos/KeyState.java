@@ -26,7 +26,7 @@ sealed interface KeyState extends ReplicatedState {
             case SIGN -> this instanceof Present ? Optional.of(this) : Optional.empty();
             case SET -> this instanceof Present ? Optional.of(new Present(seen.value())) : Optional.empty();
             case DESTROY -> this instanceof Present ? Optional.of(Missing.DESTROYED) : Optional.empty();
-            case NUMBER, LOGIN, LOGOUT, TRY, STATE, STANDING ->
+            case NUMBER, LEAF, LOGIN, LOGOUT, TRY, STATE, STANDING ->
                 throw new IllegalArgumentException("not an act on a key: " + seen);
         };
     }

@@ -18,7 +18,7 @@ record LoginState(boolean loggedIn, int tries) implements ReplicatedState {
             case TRY -> when(!loggedIn && !isLocked(), new LoginState(false, tries + 1));
             case STATE -> when(seen.value() == (loggedIn ? 1 : 0), this);
             case STANDING -> when(seen.value() == standing(), this);
-            case CREATE, FIND, GET, SET, SIGN, DESTROY, NUMBER ->
+            case CREATE, FIND, GET, SET, SIGN, DESTROY, NUMBER, LEAF ->
                 throw new IllegalArgumentException("not an act on a login: " + seen);
         };
     }

@@ -17,6 +17,8 @@ record Observation(long start, long end, Act act, String label, long value, Resu
         DESTROY,
         /** An object was created; the value is its number. */
         NUMBER,
+        /** A one-time key has signed; the value is a hash of its signature. */
+        LEAF,
         LOGIN,
         LOGOUT,
         /** A wrong PIN was checked. */
@@ -31,6 +33,7 @@ record Observation(long start, long end, Act act, String label, long value, Resu
             return switch (this) {
                 case CREATE, FIND, GET, SET, SIGN, DESTROY -> KeyState.START;
                 case NUMBER -> CounterState.START;
+                case LEAF -> LeafState.START;
                 case LOGIN, LOGOUT, TRY, STATE, STANDING -> LoginState.START;
             };
         }
@@ -38,7 +41,7 @@ record Observation(long start, long end, Act act, String label, long value, Resu
         boolean changes() {
             return switch (this) {
                 case CREATE, SET, DESTROY, NUMBER, LOGIN, LOGOUT, TRY -> true;
-                case FIND, GET, SIGN, STATE, STANDING -> false;
+                case FIND, GET, SIGN, LEAF, STATE, STANDING -> false;
             };
         }
 
