@@ -1,5 +1,6 @@
 package io.craton.hsm.crypto.stateful;
 
+import java.security.MessageDigest;
 import io.craton.hsm.core.Octets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ public final class TreeCache {
      */
     private static MerkleTree computeTwice(OneTimeKeys keys) {
         MerkleTree tree = MerkleTree.of(keys);
-        if (!Arrays.equals(tree.root(), MerkleTree.of(keys).root())) {
+        if (!MessageDigest.isEqual(tree.root(), MerkleTree.of(keys).root())) {
             throw new IllegalStateException("two computations of a Merkle tree have different results");
         }
         return tree;

@@ -1,5 +1,6 @@
 package io.craton.hsm.crypto.stateful;
 
+import java.security.MessageDigest;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.stateful.XmssScheme;
 import io.craton.hsm.crypto.backend.OctetKey;
@@ -42,6 +43,6 @@ public record XmssVerifier(XmssScheme scheme, Octets publicKey) implements Octet
                 node = keys.rootFrom((int) (indexOnLayer % (1 << height)), hash, parts);
             }
         }
-        return Arrays.equals(node, root);
+        return MessageDigest.isEqual(node, root);
     }
 }

@@ -224,7 +224,7 @@ class ArchitectureTest {
      */
     @Test
     void keepsTheInternalsOfTheCryptoModuleFromOtherModules() {
-        String internal = "adapter|backend|encoding|engine|integrity|key|memory|selftest";
+        String internal = "adapter|backend|encoding|engine|integrity|key|memory|selftest|stateful";
         String exported =
                 "UsableKey|PartialOperation|SignedFile|SigningKey|GeneratedKeyPair|KeyImport|KeyPairParameters"
                         + "|SecretMemory|SecretMemoryException|BackendStatus|SelfTest|SelfTestResult"

@@ -13,10 +13,10 @@ import java.util.Optional;
 public sealed interface StatefulScheme permits HssScheme, XmssScheme {
 
     /**
-     * The limit of {@link #cost}: about five seconds on a core with SHA extensions. The client library waits ten
+     * The limit of {@link #cost}: about four seconds on a core with SHA extensions. The client library waits ten
      * seconds for a signature before it tries another node.
      */
-    long MAX_COST = 48_000_000;
+    long MAX_COST = 50_000_000;
 
     /** Indices must fit a long. This is also the greatest height of XMSS^MT. */
     int MAX_HEIGHT = 60;
