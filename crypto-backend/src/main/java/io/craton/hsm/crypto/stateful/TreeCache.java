@@ -1,8 +1,7 @@
 package io.craton.hsm.crypto.stateful;
 
-import java.security.MessageDigest;
 import io.craton.hsm.core.Octets;
-import java.util.Arrays;
+import java.security.MessageDigest;
 import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,10 @@
 package io.craton.hsm.crypto.stateful;
 
-import java.security.MessageDigest;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.stateful.XmssScheme;
 import io.craton.hsm.crypto.backend.OctetKey;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.security.MessageDigest;
 
 /**
  * Verifies XMSS and XMSS^MT (RFC 8391, algorithms 14 and 17). Bouncy Castle 1.86 cannot be used: with 192-bit hashes,
