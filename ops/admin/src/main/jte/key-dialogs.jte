@@ -31,11 +31,22 @@
 @endif
 @if(frame.may(AdminOperation.KEY_IMPORT))
   @template.ui.dialog(frame = frame, label = "Import", title = "Import a key or certificate", action = "/slots/" + slot + "/import", cli = "craton-admin key import --slot " + slot + " --label LABEL FILE", content = @`
-    @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN PRIVATE KEY-----", hint = "A private key without a passphrase, a public key, or certificates. An imported private key cannot be exported again.")
-    @template.ui.field(label = "Label", name = "label", hint = "Required for a new key. A certificate gets the label of its key.")
+    @template.ui.select(label = "Source", name = "source", options = List.of("text", "PEM text", "file", "File: PKCS#12, Java keystore, DER or PEM"))
+    <div data-when="source=text">
+      @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN PRIVATE KEY-----", hint = "A private key, a public key, or certificates.")
+    </div>
+    <div class="fields" data-when="source=file">
+      @template.ui.file(label = "File", name = "file", maxBytes = 32 * 1024)
+      @template.ui.field(label = "Alias (optional)", name = "alias", placeholder = "all entries")
+    </div>
+    <div class="fields">
+      @template.ui.field(label = "Label", name = "label", hint = "Required for a new key without an alias.")
+      @template.ui.field(label = "Password", name = "password", type = "password", hint = "Only if the key or file has one.")
+    </div>
     <div class="fields">
       @template.ui.select(label = "Usage", name = "usage", options = List.of("", "Default for the type", "sign", "Sign", "encrypt", "Decrypt", "wrap", "Unwrap keys", "derive", "Agree on keys"))
       @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", placeholder = "random")
     </div>
+    @template.ui.check(label = "Exportable", name = "exportable", hint = "Every user of the token can read the key. Otherwise it never leaves the token.")
   `)
 @endif

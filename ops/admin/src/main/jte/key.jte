@@ -23,6 +23,9 @@
   @if(loggedIn && List.of("key-pair", "private-key", "secret-key").contains(key.path("kind").asText()))
     <a class="button quiet" href="${path}/versions">Versions and rotation</a>
   @endif
+  @if(loggedIn)
+    @template.key-export(frame = frame, details = details, path = path, selection = selection)
+  @endif
   @if(loggedIn && frame.may(AdminOperation.OBJECT_DESTROY))
     @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = path + "/destroy", loss = details.path("loss").asText(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + selection, fields = Map.of("with", KeyFormat.otherObjects(details)))
   @endif

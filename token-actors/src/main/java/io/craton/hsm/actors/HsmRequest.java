@@ -118,6 +118,29 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
     }
 
+    /**
+     * Creates token objects in one change, so that either all of them exist or none.
+     *
+     * @param templates 1 to {@link #MAX_OBJECTS}, each with CKA_TOKEN true
+     */
+    record CreateObjects(SessionHandle session, List<Template> templates) implements HsmRequest<List<ObjectHandle>> {
+        /** The audit record names every object. */
+        public static final int MAX_OBJECTS = CallNames.MAX_OBJECTS;
+
+        @Override
+        public void close() {
+            templates.forEach(Template::close);
+        }
+    }
+
+    /** Validates a template as {@link CreateObject} does, and returns the attributes that the object would have. */
+    record CheckObject(SessionHandle session, Template template) implements HsmRequest<Attributes> {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
     record CopyObject(SessionHandle session, ObjectHandle source, Template changes)
             implements HsmRequest<ObjectHandle> {
         @Override

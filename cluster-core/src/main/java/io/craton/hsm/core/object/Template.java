@@ -1,6 +1,7 @@
 package io.craton.hsm.core.object;
 
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.secret.SecretStore;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
@@ -40,6 +41,13 @@ public final class Template implements AutoCloseable {
 
     public Map<AttributeType, Secret> keyMaterial() {
         return keyMaterial;
+    }
+
+    /** A template with other public values and its own copy of the key material. */
+    public Template copy(Attributes values, SecretStore secrets) {
+        Map<AttributeType, Secret> copies = new EnumMap<>(AttributeType.class);
+        keyMaterial.forEach((type, value) -> copies.put(type, value.withBytes(bytes -> secrets.take(bytes.clone()))));
+        return of(values, copies);
     }
 
     @Override

@@ -87,17 +87,19 @@ public final class KeyTemplates {
     /**
      * The template of a private key in PKCS#8 (RFC 5958), PKCS#1 (RFC 8017, appendix A.1.2) or SEC 1 (RFC 5915). The
      * caller closes it.
+     *
+     * @param label the name of the format in PEM
      */
-    public static Template privateKey(PemBlock block, SecretStore secrets) throws Der.MalformedException {
+    public static Template privateKey(String label, byte[] encoded, SecretStore secrets) throws Der.MalformedException {
         Map<AttributeType, Secret> material = new EnumMap<>(AttributeType.class);
         BiConsumer<AttributeType, byte[]> keep = (type, value) -> material.put(type, secrets.take(value));
         try {
-            Der.Reader key = new Der.Reader(block.content()).enter(Der.SEQUENCE);
-            Attributes kind = switch (block.label()) {
-                case "PRIVATE KEY" -> pkcs8(key, block.content(), keep);
+            Der.Reader key = new Der.Reader(encoded).enter(Der.SEQUENCE);
+            Attributes kind = switch (label) {
+                case "PRIVATE KEY" -> pkcs8(key, encoded, keep);
                 case "RSA PRIVATE KEY" -> rsa(key, keep);
                 case "EC PRIVATE KEY" -> curve(scalar(key, keep).enter(Der.CONTEXT_0));
-                default -> throw new Der.MalformedException("the format " + block.label() + " is not supported");
+                default -> throw new Der.MalformedException("the format " + label + " is not supported");
             };
             return Template.of(kind.toBuilder().put(ObjectClass.PRIVATE_KEY).build(), material);
         } catch (Der.MalformedException | RuntimeException e) {

@@ -13,10 +13,16 @@ import java.util.regex.Pattern;
 public final class PemBlock implements AutoCloseable {
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
 
+    /** Only encrypted keys of OpenSSL's traditional format have headers (RFC 1421, section 4.6.1). */
+    private static final Pattern HEADERS =
+            Pattern.compile("\\s*Proc-Type: *4,ENCRYPTED\\s+DEK-Info: *([A-Z0-9-]{1,20},\\p{XDigit}{16,32})\\s");
+
     private final String label;
+    private final String encryption;
     private final byte[] content;
 
-    private PemBlock(String label, byte[] content) {
+    private PemBlock(String label, String encryption, byte[] content) {
+        this.encryption = encryption;
         this.label = label;
         this.content = content;
     }
@@ -37,7 +43,13 @@ public final class PemBlock implements AutoCloseable {
                 if (!end.find(begin.end())) {
                     throw new Der.MalformedException("the block " + label + " has no END line");
                 }
-                blocks.add(new PemBlock(label, decode(label, all.slice(begin.end(), end.start() - begin.end()))));
+                Matcher headers = HEADERS.matcher(all).region(begin.end(), end.start());
+                boolean isEncrypted = headers.lookingAt();
+                int start = isEncrypted ? headers.end() : begin.end();
+                blocks.add(new PemBlock(
+                        label,
+                        isEncrypted ? headers.group(1) : "",
+                        decode(label, all.slice(start, end.start() - start))));
                 from = end.end();
             }
             return blocks;
@@ -48,10 +60,6 @@ public final class PemBlock implements AutoCloseable {
     }
 
     private static byte[] decode(String label, CharBuffer body) throws Der.MalformedException {
-        // Only encrypted keys of the traditional format have headers.
-        if (label.startsWith("ENCRYPTED") || body.chars().anyMatch(character -> character == ':')) {
-            throw new Der.MalformedException("the private key is encrypted; decrypt it with 'openssl pkey -in FILE'");
-        }
         byte[] base64 =
                 new byte[(int) body.chars().filter(character -> character > ' ').count()];
         for (int i = 0, length = 0; i < body.length(); i++) {
@@ -70,6 +78,11 @@ public final class PemBlock implements AutoCloseable {
 
     public String label() {
         return label;
+    }
+
+    /** The cipher and the IV of an encrypted key, as in {@code AES-128-CBC,0011...}; otherwise empty. */
+    public String encryption() {
+        return encryption;
     }
 
     /** The DER itself, not a copy. */

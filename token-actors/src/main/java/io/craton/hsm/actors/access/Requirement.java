@@ -68,6 +68,8 @@ record Requirement(Kind kind, @Nullable SlotId slot, Fault missing) {
             case HsmRequest.DestroyObject r ->
                 in(r.session(), r.object().isSessionObject() ? Kind.UNLIMITED : Kind.OPERATION);
             case HsmRequest.CreateObject r -> in(r.session(), Kind.OPERATION);
+            case HsmRequest.CreateObjects r -> in(r.session(), Kind.OPERATION);
+            case HsmRequest.CheckObject r -> in(r.session(), Kind.OPERATION);
             case HsmRequest.CopyObject r -> in(r.session(), Kind.OPERATION);
             case HsmRequest.SetAttributes r -> in(r.session(), Kind.OPERATION);
             case HsmRequest.GenerateKey r -> in(r.session(), Kind.OPERATION);

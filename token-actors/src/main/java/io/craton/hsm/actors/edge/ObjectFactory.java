@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.ObjectPlacement.Draft;
 import io.craton.hsm.core.Octets;
@@ -56,9 +57,7 @@ final class ObjectFactory {
     }
 
     Outcome<ObjectHandle> create(Call call, SessionHandle session, Template template) {
-        return ObjectRules.created(template)
-                .map(this::marked)
-                .flatMap(attributes -> checked(call, session, attributes))
+        return completed(call, session, template)
                 .flatMap(attributes -> once(
                         call,
                         session,
@@ -67,6 +66,43 @@ final class ObjectFactory {
                         () -> imported(call, attributes, template)
                                 .flatMap(this::withCheckValue)
                                 .flatMap(draft -> placeOne(call, session, draft))));
+    }
+
+    Outcome<List<ObjectHandle>> createAll(Call call, SessionHandle session, List<Template> templates) {
+        if (templates.isEmpty()
+                || templates.size() > HsmRequest.CreateObjects.MAX_OBJECTS
+                || !templates.stream().allMatch(it -> it.attributes().flag(AttributeType.TOKEN))) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        List<Draft> drafts = new ArrayList<>();
+        try {
+            Outcome<Boolean> drafted = Outcome.done(true);
+            for (Template template : templates) {
+                drafted = drafted.flatMap(_ -> drafted(call, session, template)).map(drafts::add);
+            }
+            return drafted.flatMap(_ -> placement.place(call, session, drafts));
+        } finally {
+            drafts.forEach(Draft::close);
+        }
+    }
+
+    Outcome<Attributes> check(Call call, SessionHandle session, Template template) {
+        return drafted(call, session, template).map(draft -> {
+            draft.close();
+            return draft.attributes();
+        });
+    }
+
+    private Outcome<Draft> drafted(Call call, SessionHandle session, Template template) {
+        return completed(call, session, template)
+                .flatMap(attributes -> imported(call, attributes, template))
+                .flatMap(this::withCheckValue);
+    }
+
+    private Outcome<Attributes> completed(Call call, SessionHandle session, Template template) {
+        return ObjectRules.created(template)
+                .map(this::marked)
+                .flatMap(attributes -> checked(call, session, attributes));
     }
 
     /**

@@ -13,8 +13,10 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The rules for objects (PKCS#11 3.2, sections 4 to 6) as pure functions of attributes. Unless a function takes the
@@ -91,6 +93,18 @@ public final class ObjectRules {
      */
     public static Outcome<Attributes> created(Template template) {
         return ObjectCreation.created(template);
+    }
+
+    /** The attributes that C_CreateObject takes for objects of this class and type; empty if there are no such objects. */
+    public static Set<AttributeType> creatable(Attributes kind) {
+        Set<AttributeType> types = EnumSet.noneOf(AttributeType.class);
+        ObjectSchema.find(kind)
+                .ifPresent(schema -> schema.rules().forEach((type, rule) -> {
+                    if (rule.created() != AttributeRule.Presence.FORBIDDEN) {
+                        types.add(type);
+                    }
+                }));
+        return types;
     }
 
     /**

@@ -90,6 +90,8 @@ public final class Api {
                         new KeyStateResource(node).routes(),
                         new RotationResource(node, sessions).routes(),
                         new InventoryResource(node, cluster).routes(),
+                        new KeyExportResource(node, sessions).routes(),
+                        new MigrationResource(node, sessions).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)
                 .<Route<?, ?>>map(route -> approvals.before(route))

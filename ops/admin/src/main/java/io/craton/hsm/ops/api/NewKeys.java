@@ -33,6 +33,14 @@ final class NewKeys {
         return HexFormat.of().formatHex(id);
     }
 
+    /** Makes a private or secret key private, and readable after a login. */
+    static Attributes exportableKey(Attributes key) {
+        return protectedKey(key).toBuilder()
+                .put(AttributeType.SENSITIVE, false)
+                .put(AttributeType.EXTRACTABLE, true)
+                .build();
+    }
+
     /** Makes a private or secret key private, sensitive and not extractable. */
     static Attributes protectedKey(Attributes key) {
         return key.toBuilder()

@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
 
 /**
  * A PIN or other secret in a request. It is wiped when it is consumed, at the latest when the request ends. {@link
@@ -21,11 +23,29 @@ public final class Pin implements AutoCloseable {
 
     /** Moves the PIN into the store as UTF-8 and wipes this copy. */
     Secret into(SecretStore store) {
+        byte[] bytes = utf8();
+        close();
+        return store.take(bytes);
+    }
+
+    /** Returns a copy, which the caller must wipe. */
+    byte[] utf8() {
         ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(characters));
         byte[] bytes = Arrays.copyOfRange(encoded.array(), 0, encoded.limit());
         Arrays.fill(encoded.array(), (byte) 0);
-        close();
-        return store.take(bytes);
+        return bytes;
+    }
+
+    /** Returns the bytes that the text encodes, which the caller must wipe; empty if it is not Base64. */
+    Optional<byte[]> base64() {
+        byte[] text = utf8();
+        try {
+            return Optional.of(Base64.getDecoder().decode(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        } finally {
+            Arrays.fill(text, (byte) 0);
+        }
     }
 
     int length() {

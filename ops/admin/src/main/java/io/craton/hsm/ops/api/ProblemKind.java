@@ -16,6 +16,7 @@ public enum ProblemKind {
     WRONG_CONTENT_TYPE(415, "Unsupported content type"),
     KEY_REUSED(422, "The idempotency key belongs to another request"),
     REFUSED(422, "Refused by the token"),
+    PASSWORD_NEEDED(422, "Password required"),
     WRONG_PIN(422, "Incorrect PIN"),
     WRONG_SECRET(422, "Incorrect passphrase or share"),
     PIN_LOCKED(423, "The PIN is locked"),

@@ -55,6 +55,7 @@ final class SeparationOfDuties {
                     AdminOperation.TOKEN_FORCE_INIT, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_DESTROY)),
             Map.entry(
                     AdminOperation.TOKEN_DESTROY, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT)),
+            Map.entry(AdminOperation.MIGRATION_START, List.of(AdminOperation.KEY_IMPORT, AdminOperation.KEY_GENERATE)),
             Map.entry(AdminOperation.KEY_IMPORT, List.of(AdminOperation.KEY_GENERATE)),
             Map.entry(
                     AdminOperation.KEY_DEACTIVATE, List.of(AdminOperation.KEY_SUSPEND, AdminOperation.KEY_COMPROMISE)),

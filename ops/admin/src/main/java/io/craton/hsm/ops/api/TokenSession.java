@@ -5,6 +5,7 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -17,6 +18,7 @@ final class TokenSession {
     private final Optional<Role> login;
     private final long openedNanos;
     private volatile long usedNanos;
+    private volatile Migration migration = new Migration(List.of(), 0);
 
     TokenSession(
             String id,
@@ -52,6 +54,14 @@ final class TokenSession {
 
     Optional<Role> login() {
         return login;
+    }
+
+    Migration migration() {
+        return migration;
+    }
+
+    void begin(Migration announced) {
+        migration = announced;
     }
 
     boolean isOver(long nowNanos, long idleNanos, long longestNanos) {

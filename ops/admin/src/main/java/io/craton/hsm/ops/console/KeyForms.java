@@ -25,7 +25,11 @@ final class KeyForms implements Area {
                     "/slots/{slot}/generate", AdminOperation.KEY_GENERATE, KEYS, "Key generated.")
             .with(List.of("type", "label", "id", "bits", "curve", "usage", "parameters"), List.of("bits"));
     private static final Change IMPORT = Change.of("/slots/{slot}/import", AdminOperation.KEY_IMPORT, KEYS, "")
-            .with("pem", "label", "id", "usage");
+            .with(
+                    List.of("pem", "file", "password", "alias", "label", "id", "usage", "exportable"),
+                    List.of("exportable"));
+    private static final Change EXPORT = Change.of(KEY + "/export", AdminOperation.KEY_EXPORT, KEY, "")
+            .with(List.of("format", "password", "certificatesOnly"), List.of("certificatesOnly"));
     private static final Change ADD_CERTIFICATE = Change.of(
                     KEY + "/certificates", AdminOperation.KEY_IMPORT, KEY + "?view=certificates", "")
             .with("pem", "key");
@@ -77,6 +81,7 @@ final class KeyForms implements Area {
         inToken(routes, ADD_CERTIFICATE, (request, path) -> ADD_CERTIFICATE.make(api, request, path));
         inToken(routes, REMOVE_CERTIFICATE, (request, path) -> REMOVE_CERTIFICATE.make(api, request, path));
         inToken(routes, CSR, this::csr);
+        inToken(routes, EXPORT, this::export);
         STATES.forEach(change -> inToken(routes, change, (request, path) -> change.make(api, request, path)));
         inToken(routes, SET_LIMIT, (request, path) -> SET_LIMIT.make(api, request, path));
         inToken(routes, REMOVE_LIMIT, this::removeLimit);
@@ -162,6 +167,24 @@ final class KeyForms implements Area {
         variables.remove("slot");
         return REMOVE_LIMIT.result(
                 api.ask(request.caller(), REMOVE_LIMIT.operation(), variables, query, new byte[0]), path);
+    }
+
+    private FormResult export(SignedInRequest request, Map<String, String> path) {
+        Reply reply = EXPORT.ask(api, request, path);
+        String slot = path.getOrDefault("slot", "");
+        String key = path.getOrDefault("key", "");
+        return reply.answer()
+                .<FormResult>map(exported -> {
+                    String format = request.form().text("format");
+                    String name = "key-" + key + "."
+                            + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
+                    String command = CommandLines.key("export", slot, key) + " --format " + format + " --file " + name;
+                    return new FormResult.Shown(writer.page(
+                            "key-exported.jte",
+                            writer.frame(request, Frame.Section.OBJECTS, "Export", command),
+                            Map.of("exported", exported, "name", name, "back", "/slots/" + slot + "/keys/" + key)));
+                })
+                .orElseGet(() -> EXPORT.result(reply, path));
     }
 
     /** Destroys the objects that the page listed, not those that belong to the key by now. */

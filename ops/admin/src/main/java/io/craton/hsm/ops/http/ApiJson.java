@@ -46,13 +46,15 @@ final class ApiJson {
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
-                .addModule(new SimpleModule().addDeserializer(Pin.class, new PinReader()))
+                .addModule(new SimpleModule()
+                        .addDeserializer(Pin.class, new PinReader())
+                        .addDeserializer(String.class, new TextReader()))
                 .build();
         mapper.getFactory()
                 .setStreamReadConstraints(StreamReadConstraints.builder()
                         .maxDocumentLength(Dispatcher.MAX_BODY_BYTES)
                         .maxNestingDepth(16)
-                        .maxStringLength(16 * 1024)
+                        .maxStringLength(Dispatcher.MAX_BODY_BYTES)
                         .maxNumberLength(20)
                         .build());
         return mapper;

@@ -116,13 +116,21 @@ on("click", "[data-copy]", async (button) => {
   }, 2000);
 });
 on("click", "[data-save]", (button) => {
-  const text = button.closest(".text").querySelector("pre").textContent;
-  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  const content = button.dataset.base64
+    ? Uint8Array.from(atob(button.dataset.base64), (character) => character.charCodeAt(0))
+    : button.closest(".text").querySelector("pre").textContent;
+  const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
   Object.assign(document.createElement("a"), { href, download: button.dataset.save }).click();
   URL.revokeObjectURL(href);
 });
 on("change", "[data-load]", async (input) => {
   if (input.files.length) byId(input.dataset.load).value = await input.files[0].text();
+});
+on("change", "[data-encode]", async (input) => {
+  const [file] = input.files;
+  const fits = file && file.size <= input.dataset.maxBytes;
+  input.setCustomValidity(fits ? "" : `Choose a file of at most ${input.dataset.maxBytes / 1024} KiB.`);
+  byId(input.dataset.encode).value = fits ? btoa(String.fromCharCode(...new Uint8Array(await file.arrayBuffer()))) : "";
 });
 
 // Forms

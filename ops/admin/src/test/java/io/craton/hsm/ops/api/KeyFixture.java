@@ -60,6 +60,8 @@ public final class KeyFixture implements AutoCloseable {
                     new KeyStateResource(fixture).routes(),
                     new RotationResource(fixture, fixture.sessions).routes(),
                     new InventoryResource(fixture, "test").routes(),
+                    new KeyExportResource(fixture, fixture.sessions).routes(),
+                    new MigrationResource(fixture, fixture.sessions).routes(),
                     new UsageResource(fixture).routes())
             .flatMap(List::stream)
             .toList();

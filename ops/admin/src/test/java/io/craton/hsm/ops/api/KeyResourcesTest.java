@@ -187,7 +187,8 @@ class KeyResourcesTest {
         assertThat(refusedImport(key + key)).contains("only one key");
         assertThat(refusedImport("text")).contains("no key or certificate");
         assertThat(refusedImport(key.substring(0, 60))).contains("no END line");
-        assertThat(refusedImport(key.replace("PRIVATE", "ENCRYPTED PRIVATE"))).contains("openssl pkey");
+        assertThat(refusedImport(key.replace("PRIVATE", "ENCRYPTED PRIVATE")))
+                .startsWith("The file cannot be imported");
         assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", key))))
                 .contains("needs a label");
         assertThat(labels(Map.of())).isEmpty();
@@ -209,7 +210,7 @@ class KeyResourcesTest {
                         pair.getPublic().getEncoded())
                 .forEach((label, encoded) -> IntStream.range(0, encoded.length / 8)
                         .forEach(step -> assertThat(refusedImport(PemText.of(label, Arrays.copyOf(encoded, 8 * step))))
-                                .startsWith("The PEM text cannot be imported")));
+                                .startsWith("The file cannot be imported")));
     }
 
     @Test

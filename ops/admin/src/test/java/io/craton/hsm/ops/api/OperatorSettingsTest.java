@@ -229,6 +229,7 @@ class OperatorSettingsTest {
         assertThat(needed("token.destroy", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
         assertThat(needed("token.create", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
         assertThat(needed("key.generate", AdminOperation.KEY_IMPORT, any)).isEqualTo(2);
+        assertThat(needed("key.import", AdminOperation.MIGRATION_START, any)).isEqualTo(2);
         assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
     }
 

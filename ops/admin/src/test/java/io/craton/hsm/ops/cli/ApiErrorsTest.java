@@ -23,8 +23,15 @@ class ApiErrorsTest {
             case NOT_SIGNED_IN, CODE_NEEDED, CROSS_ORIGIN, NOT_ALLOWED, WRONG_PIN, WRONG_SECRET, PIN_LOCKED ->
                 ExitCode.DENIED;
             case UNAVAILABLE, SEALED -> ExitCode.UNAVAILABLE;
-            case NOT_FOUND, CONFLICT, KEY_REUSED, REFUSED, TOO_MANY_REQUESTS, TOO_MANY_ATTEMPTS, DEFECT, FULL ->
-                ExitCode.FAILED;
+            case NOT_FOUND,
+                    CONFLICT,
+                    KEY_REUSED,
+                    REFUSED,
+                    PASSWORD_NEEDED,
+                    TOO_MANY_REQUESTS,
+                    TOO_MANY_ATTEMPTS,
+                    DEFECT,
+                    FULL -> ExitCode.FAILED;
         };
         String type = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
         JsonNode problem = JSON.readTree(

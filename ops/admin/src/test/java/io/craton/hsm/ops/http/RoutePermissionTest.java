@@ -114,6 +114,9 @@ class RoutePermissionTest {
                 AdminOperation.APPROVAL_APPROVE,
                 AdminOperation.APPROVAL_DENY,
                 AdminOperation.TOKEN_SESSION_CLOSE,
+                AdminOperation.KEY_IMPORT_CHECK,
+                // Creates only what an approved migration.start has announced.
+                AdminOperation.MIGRATION_BATCH,
                 AdminOperation.PROVIDER_TEST,
                 AdminOperation.PROVIDER_TEST_SETTINGS,
                 AdminOperation.DIAGNOSTICS_COLLECT,

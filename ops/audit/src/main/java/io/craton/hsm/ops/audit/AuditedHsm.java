@@ -21,6 +21,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
@@ -77,6 +78,7 @@ public final class AuditedHsm extends ForwardingHsm {
                     HsmRequest.CloseAllSessions _,
                     HsmRequest.GetSession _,
                     HsmRequest.FindObjects _,
+                    HsmRequest.CheckObject _,
                     HsmRequest.Digest _,
                     HsmRequest.GenerateRandom _,
                     HsmRequest.UpdateOperation _,
@@ -95,6 +97,13 @@ public final class AuditedHsm extends ForwardingHsm {
 
             case HsmRequest.CreateObject r ->
                 create(call, r, inSession("CreateObject", r.session(), set(r.template())));
+            case HsmRequest.CreateObjects r ->
+                change(
+                        call,
+                        r,
+                        inSession("CreateObject", r.session(), flags(r.templates())),
+                        created -> List.of(handles("objects", created)),
+                        _ -> false);
             case HsmRequest.CopyObject r ->
                 createDurably(
                         call, r, inSession("CopyObject", r.session(), detail("source", r.source()), set(r.changes())));
@@ -304,6 +313,19 @@ public final class AuditedHsm extends ForwardingHsm {
 
     private static Detail number(long operationNumber) {
         return detail("number", operationNumber);
+    }
+
+    /** Lists the flags that each of several templates sets to true, which say what its key may do. */
+    private static Detail flags(List<Template> templates) {
+        return detail(
+                "flags",
+                templates.stream()
+                        .map(Template::attributes)
+                        .map(given -> given.asMap().keySet().stream()
+                                .filter(type -> type.kind() == AttributeType.Kind.FLAG && given.flag(type))
+                                .map(AttributeType::name)
+                                .collect(Collectors.joining(" ")))
+                        .collect(Collectors.joining(", ")));
     }
 
     /** Lists the attributes that a template sets. Only flags, which say what a key may do, include their value. */

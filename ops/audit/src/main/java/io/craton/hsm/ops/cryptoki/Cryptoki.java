@@ -39,6 +39,7 @@ public final class Cryptoki {
     public static final long CKR_OK = 0;
     public static final long CKR_ATTRIBUTE_SENSITIVE = 0x11;
     public static final long CKR_ATTRIBUTE_TYPE_INVALID = 0x12;
+    public static final long CKR_MECHANISM_INVALID = 0x70;
     public static final long CKR_PIN_INCORRECT = 0xa0;
     public static final long CKR_USER_ALREADY_LOGGED_IN = 0x100;
     public static final long CKR_CRYPTOKI_ALREADY_INITIALIZED = 0x191;

@@ -1,9 +1,13 @@
 package io.craton.hsm.ops.cryptoki;
 
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import io.craton.hsm.ops.cryptoki.FunctionList.Function;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,6 +25,9 @@ public final class Pkcs11Session implements AutoCloseable {
     private static final int MAX_GROWTH_BYTES = 2048;
 
     private static final int MAX_WRAPPED_BYTES = 32 * 1024;
+    private static final int ATTRIBUTE_BYTES = 3 * Long.BYTES;
+    private static final int MAX_NESTED_ATTRIBUTES = 64;
+    private static final int MAX_NESTED_VALUE_BYTES = 16 * 1024;
     private static final long USER = 1;
     private static final long UNAVAILABLE_INFORMATION = -1;
 
@@ -96,6 +103,38 @@ public final class Pkcs11Session implements AutoCloseable {
             MemorySegment attribute = memory.words(type, value.address(), length);
             functions.call(Function.C_GetAttributeValue, session, object, attribute.address(), 1);
             return Optional.of(CallMemory.read(value, CallMemory.word(attribute, 2)));
+        }
+    }
+
+    /** Returns an attribute that is a template, such as CKA_WRAP_TEMPLATE; empty if the object does not have it. */
+    public Map<Long, byte[]> template(long object, long type) throws Pkcs11Exception {
+        long count = attributeLength(object, type) / ATTRIBUTE_BYTES;
+        if (count <= 0) {
+            return Map.of();
+        }
+        if (count > MAX_NESTED_ATTRIBUTES) {
+            throw new Pkcs11Exception("a template has more than " + MAX_NESTED_ATTRIBUTES + " attributes");
+        }
+        try (CallMemory memory = new CallMemory()) {
+            MemorySegment nested = memory.zeros(count * ATTRIBUTE_BYTES);
+            MemorySegment attribute = memory.words(type, nested.address(), nested.byteSize());
+            // The first call fills in the types and lengths, and the second one the values.
+            functions.call(Function.C_GetAttributeValue, session, object, attribute.address(), 1);
+            List<MemorySegment> buffers = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                long length = Math.clamp(CallMemory.word(nested, 3L * i + 2), 0, MAX_NESTED_VALUE_BYTES);
+                buffers.add(memory.zeros(length));
+                nested.setAtIndex(JAVA_LONG, 3L * i + 1, buffers.getLast().address());
+                nested.setAtIndex(JAVA_LONG, 3L * i + 2, length);
+            }
+            functions.call(Function.C_GetAttributeValue, session, object, attribute.address(), 1);
+            Map<Long, byte[]> values = new HashMap<>();
+            for (int i = 0; i < count; i++) {
+                values.put(
+                        CallMemory.word(nested, 3L * i),
+                        CallMemory.read(buffers.get(i), CallMemory.word(nested, 3L * i + 2)));
+            }
+            return values;
         }
     }
 

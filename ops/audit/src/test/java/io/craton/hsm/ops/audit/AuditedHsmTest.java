@@ -69,6 +69,7 @@ class AuditedHsmTest {
             HsmRequest.GetAttributes.class,
             HsmRequest.GetPublicAttributes.class,
             HsmRequest.FindObjects.class,
+            HsmRequest.CheckObject.class,
             HsmRequest.Digest.class,
             HsmRequest.GenerateRandom.class,
             HsmRequest.UpdateOperation.class,
@@ -204,6 +205,7 @@ class AuditedHsmTest {
             case HsmRequest.GenerateKeyPair _ -> Outcome.done(new KeyPairHandles(object, object));
             case HsmRequest.DeriveTlsKeys _ -> Outcome.done(new TlsKeys(List.of(object), new byte[0]));
             case HsmRequest.EncapsulateKey _ -> Outcome.done(new EncapsulatedKey(object, new byte[1]));
+            case HsmRequest.CreateObjects _ -> Outcome.done(List.of(object));
             case HsmRequest.DestroyObject _ -> Outcome.OK;
             case HsmRequest.GetAttributes _ -> Outcome.done(List.of());
             default -> Outcome.done(object);

@@ -31,7 +31,7 @@ import picocli.CommandLine.ScopeType;
         footerHeading = "%n",
         footer = {
             "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node"
-                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding."
+                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding; 11 migration incomplete."
         })
 public final class AdminCli {
     @Option(
@@ -97,6 +97,7 @@ public final class AdminCli {
         commands.put("token", TokenCommands.class);
         commands.put("key", KeyCommands.class);
         commands.put("object", ObjectCommands.class);
+        commands.put("import", ImportCommands.class);
         commands.put("application", ApplicationCommands.class);
         commands.put("session", SessionCommands.class);
         commands.put("pin", PinCommands.class);

@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
             KeyLimitCommands.class,
             ObjectCommands.Generate.class,
             KeyImportCommand.class,
+            KeyExportCommand.class,
             KeyStateCommands.Show.class,
             KeyStateCommands.Suspend.class,
             KeyStateCommands.Activate.class,

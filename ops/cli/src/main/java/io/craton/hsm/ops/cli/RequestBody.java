@@ -5,14 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 
 /**
  * The JSON body of a request. It is wiped on close, and PINs are never copied into a {@code String}. Not thread-safe.
  */
 final class RequestBody implements AutoCloseable {
-    /** More than any request needs. */
-    private static final int MAX_CHARS = 32 * 1024;
+    /** The limit of the API. */
+    private static final int MAX_CHARS = 64 * 1024;
 
     private final char[] text = new char[MAX_CHARS];
     private int length;
@@ -41,6 +42,26 @@ final class RequestBody implements AutoCloseable {
     RequestBody secret(String field, char[] value) {
         name(field);
         return quoted(value);
+    }
+
+    /** The caller keeps ownership of {@code text} and must wipe it. */
+    RequestBody ascii(String field, byte[] text) {
+        CharBuffer characters = StandardCharsets.US_ASCII.decode(ByteBuffer.wrap(text));
+        try {
+            return secret(field, characters.array());
+        } finally {
+            Arrays.fill(characters.array(), '\0');
+        }
+    }
+
+    /** The caller keeps ownership of {@code value} and must wipe it. */
+    RequestBody base64(String field, byte[] value) {
+        byte[] encoded = Base64.getEncoder().encode(value);
+        try {
+            return ascii(field, encoded);
+        } finally {
+            Arrays.fill(encoded, (byte) 0);
+        }
     }
 
     RequestBody put(String field, List<String> values) {

@@ -34,5 +34,8 @@ public final class ExitCode {
     /** A key does not meet a policy of the inventory. */
     public static final int POLICY_FINDING = 10;
 
+    /** Some objects of a migration were not, or cannot be, imported. */
+    public static final int PARTIAL = 11;
+
     private ExitCode() {}
 }

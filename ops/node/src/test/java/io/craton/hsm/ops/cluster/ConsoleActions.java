@@ -34,6 +34,7 @@ final class ConsoleActions {
             entry("/keys/close", AdminOperation.TOKEN_SESSION_CLOSE),
             entry("/slots/*/generate", AdminOperation.KEY_GENERATE),
             entry("/slots/*/(import|keys/*/certificates)", AdminOperation.KEY_IMPORT),
+            entry("/slots/*/keys/*/export", AdminOperation.KEY_EXPORT),
             entry("/slots/*/keys/*/csr", AdminOperation.KEY_CSR),
             entry("/slots/*/keys/*/suspend", AdminOperation.KEY_SUSPEND),
             entry("/slots/*/keys/*/activate", AdminOperation.KEY_ACTIVATE),

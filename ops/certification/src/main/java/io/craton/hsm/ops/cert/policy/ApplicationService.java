@@ -78,6 +78,8 @@ enum ApplicationService {
             Set.of(),
             Map.of(SECRET_KEY, "RWZ", PRIVATE_KEY, "RWZ", PUBLIC_KEY, "RWZ", DATA_KEY, "E"),
             "CreateObject",
+            "CreateObjects",
+            "CheckObject",
             "CopyObject",
             "DestroyObject",
             "SetAttributes",

@@ -1,0 +1,5 @@
+/** Reads the objects of another token, for {@code craton-admin import}. */
+@NullMarked
+package io.craton.hsm.ops.cli.migration;
+
+import org.jspecify.annotations.NullMarked;
