@@ -15,6 +15,13 @@
       <h2 id="public-key">Public key</h2>
       @template.ui.text(value = details.path("publicKey").asText(), what = "the public key", file = "public-key.pem")
       @template.ui.cli(command = "craton-admin key public-key" + selection)
+      @if(details.has("openSshKey"))
+        <details>
+          <summary>For OpenSSH</summary>
+          @template.ui.text(value = details.path("openSshKey").asText(), what = "the OpenSSH key", file = "key.pub")
+          @template.ui.cli(command = "craton-admin key public-key" + selection + " --openssh")
+        </details>
+      @endif
     </section>
   @endif
   <section aria-labelledby="certificates">
@@ -49,6 +56,14 @@
           @template.ui.dialog(frame = frame, label = "Create CSR", title = "Create a certificate signing request", action = path + "/csr", cli = "craton-admin key csr" + selection + " --subject NAME", content = @`
             @template.ui.field(label = "Subject", name = "subject", required = true, value = "CN=" + key.path("label").asText().replaceAll("[^A-Za-z0-9 ._*-]", ""), hint = "For example CN=pay.example.com,O=Example,C=DE")
             @template.ui.field(label = "Alternative names (optional)", name = "names", type = "textarea", hint = "DNS names, IP addresses, email addresses or URIs, one per line. A TLS server needs its DNS names here.")
+          `)
+        @endif
+        @if(KeyFormat.maySign(details) && frame.may(AdminOperation.KEY_SELF_SIGN))
+          @template.ui.dialog(frame = frame, label = "Self-sign", title = "Issue a self-signed certificate", submit = "Issue", action = path + "/self-sign", cli = "craton-admin key self-sign" + selection + " --subject NAME", content = @`
+            @template.ui.field(label = "Subject", name = "subject", required = true, hint = "For example CN=pay.example.com,O=Example,C=DE")
+            @template.ui.field(label = "Alternative names (optional)", name = "names", type = "textarea", hint = "DNS names, IP addresses, email addresses or URIs, one per line.")
+            @template.ui.field(label = "Lifetime in days", name = "days", type = "number", value = "365", required = true)
+            @template.ui.check(label = "Certificate of a root CA", name = "authority")
           `)
         @endif
         @if(frame.may(AdminOperation.KEY_IMPORT))

@@ -27,6 +27,7 @@
       @template.ui.select(label = "Usage", name = "usage", options = List.of("encrypt", "Encrypt and decrypt", "wrap", "Wrap and unwrap keys", "sign", "Compute MACs", "derive", "Derive keys"))
     </div>
     @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", hint = "Hexadecimal. A key pair gets a random ID if you leave it empty.")
+    @template.ui.check(label = "Extractable", name = "extractable", hint = "The key can be wrapped and transferred to other tokens.")
   `)
 @endif
 @if(frame.may(AdminOperation.KEY_IMPORT))

@@ -14,6 +14,7 @@
 !{String slot = details.path("slot").asText();}
 !{String path = "/slots/" + slot + "/keys/" + key.path("key").asText();}
 !{String selection = " --slot " + slot + " --handle " + key.path("key").asText();}
+!{boolean hasSecret = List.of("key-pair", "private-key", "secret-key").contains(key.path("kind").asText());}
 !{boolean hasPublicPart = details.has("publicKey") || !details.path("certificates").isEmpty();}
 @template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + details.path("token").asText() + ".", actions = @`
   <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
@@ -34,11 +35,14 @@
   List.of(path, "Overview"),
   hasPublicPart ? List.of(path + "?view=certificates", "Public key and certificates") : List.<String>of(),
   key.has("keyType") ? List.of(path + "?view=limits", "Usage limits") : List.<String>of(),
+  hasSecret ? List.of(path + "?view=attestation", "Attestation and transfer") : List.<String>of(),
   List.of(path + "?view=attributes", "Attributes")).flatMap(List::stream).toList())
 @if(view.equals("certificates"))
   @template.key-certificates(frame = frame, details = details, loggedIn = loggedIn, path = path, selection = selection)
 @elseif(view.equals("limits"))
   @template.key-limits(frame = frame, view = limits, loggedIn = loggedIn, path = path, selection = selection)
+@elseif(view.equals("attestation") && hasSecret)
+  @template.key-attestation(frame = frame, details = details, loggedIn = loggedIn, path = path, selection = selection)
 @elseif(view.equals("attributes"))
   @template.key-attributes(details = details)
 @else

@@ -16,6 +16,7 @@
   @if(loggedIn)
     @template.key-dialogs(frame = frame, slot = slot)
   @endif
+  <a class="button quiet" href="/slots/${slot}/transfer">Transfer</a>
   @template.ui.action(frame = frame, label = "Close token", action = "/keys/close")
 `, content = @`
 @template.ui.filters(action = list.path(), active = filtered, content = @`

@@ -28,6 +28,13 @@
     @template.ui.dialog(frame = frame, label = "Set minimum PIN length", submit = "Save", action = path + "/pin-policy", cli = row.cli("pin policy") + " --min-length BYTES", content = @`
       @template.ui.field(label = "Minimum length", name = "minPinLength", type = "number", value = row.token().path("minPinLength").asText(), required = true, hint = "6 to 64 bytes. The current PINs stay valid.")
     `)
+    @template.ui.dialog(frame = frame, label = "Trust transport key", submit = "Trust", action = path + "/trust", cli = row.cli("transfer trust") + " --label LABEL --fingerprint HEX FILE", content = @`
+      <p class="loss">Every extractable key of this token can then be sent to the owner of the transport key.</p>
+      @template.ui.field(label = "Name of the target", name = "label", required = true)
+      @template.ui.field(label = "Public key", name = "publicKey", type = "pem", required = true, placeholder = "-----BEGIN PUBLIC KEY-----")
+      @template.ui.field(label = "Fingerprint", name = "fingerprint", required = true, hint = "Get it from the operator of the target, in another way than the public key.")
+      @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
+    `)
     @template.ui.confirm(frame = frame, label = "Initialise", about = about, action = path + "/initialise", loss = row.loss() + " The user PIN is removed.", type = row.name(), cli = row.cli("token init") + " --label LABEL", fields = Map.of("label", row.name()), content = @`
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
     `)

@@ -397,7 +397,7 @@ public enum AdminOperation {
             POST,
             "/api/v1/token-sessions/{token-session}/keys",
             MANAGE_OBJECTS,
-            "Generate a private, sensitive, non-extractable key or key pair",
+            "Generate a private, sensitive key or key pair, by default not extractable",
             Trait.APPROVAL),
     KEY_LIST(
             "key.list",
@@ -550,7 +550,84 @@ public enum AdminOperation {
             "/api/v1/inventory",
             VIEW_STATUS,
             "List the keys of all tokens, and check them against policies"),
+    KEY_SELF_SIGN(
+            "key.self-sign",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/self-signed-certificate",
+            MANAGE_OBJECTS,
+            "Issue and store a self-signed certificate for a key",
+            Trait.APPROVAL),
     USAGE_SHOW("usage.show", GET, "/api/v1/usage", VIEW_STATUS, "Show the busiest keys and applications"),
+
+    // Attestation and transfer
+    ATTESTATION_KEY_SHOW(
+            "attestation-key.show",
+            GET,
+            "/api/v1/attestation",
+            VIEW_STATUS,
+            "Show the attestation key and its certificates"),
+    ATTESTATION_KEY_CSR(
+            "attestation-key.csr",
+            POST,
+            "/api/v1/attestation/csr",
+            CHANGE_CLUSTER_KEY,
+            "Generate the next attestation key and sign its certificate request",
+            Trait.APPROVAL),
+    ATTESTATION_KEY_CERTIFY(
+            "attestation-key.certify",
+            PUT,
+            "/api/v1/attestation/certificate",
+            CHANGE_CLUSTER_KEY,
+            "Install the certificate of the attestation key, or a self-signed key",
+            Trait.APPROVAL),
+    KEY_ATTEST(
+            "key.attest",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/attestation",
+            MANAGE_OBJECTS,
+            "Sign a statement about the origin and protection of a key"),
+    KEY_USAGE_STATEMENT(
+            "key.usage-statement",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/usage-statement",
+            MANAGE_OBJECTS,
+            "Sign a statement with the usage limits and counters of a key"),
+    TRANSFER_LIST(
+            "transfer.list",
+            GET,
+            "/api/v1/token-sessions/{token-session}/transport-keys",
+            MANAGE_OBJECTS,
+            "List the transport keys of a token, and those that it trusts"),
+    TRANSFER_PREPARE(
+            "transfer.prepare",
+            POST,
+            "/api/v1/token-sessions/{token-session}/transport-keys",
+            MANAGE_OBJECTS,
+            "Generate a transport key, with which a token receives keys",
+            Trait.APPROVAL),
+    TRANSFER_TRUST(
+            "transfer.trust",
+            POST,
+            "/api/v1/slots/{slot}/trusted-transport-keys",
+            MANAGE_TOKENS,
+            "Trust the transport key of another token (requires the SO PIN)",
+            Trait.APPROVAL,
+            Trait.SECRET),
+    TRANSFER_EXPORT(
+            "transfer.export",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/transfer",
+            MANAGE_OBJECTS,
+            "Wrap an extractable key for a trusted transport key",
+            Trait.APPROVAL),
+    TRANSFER_IMPORT(
+            "transfer.import",
+            POST,
+            "/api/v1/token-sessions/{token-session}/transfers",
+            MANAGE_OBJECTS,
+            "Unwrap a key from another token",
+            Trait.APPROVAL,
+            Trait.SECRET),
 
     // Audit log
     AUDIT_STATUS("audit.status", GET, "/api/v1/audit/tree", VIEW_STATUS, "Show the integrity status of all audit logs"),

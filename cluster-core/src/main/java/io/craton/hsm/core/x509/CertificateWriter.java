@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -26,6 +27,8 @@ public record CertificateWriter(
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
     private static final int EXTENSIONS = 0xa3;
+    private static final int SERIAL_BYTES = 16;
+    private static final String EXTENSION_REQUEST = "1.2.840.113549.1.9.14";
     private static final Octets VERSION_3 = Octets.ofHex("a003020102");
 
     private static final DateTimeFormatter TIME =
@@ -48,6 +51,29 @@ public record CertificateWriter(
                 subject.getEncoded(),
                 publicKey,
                 Der.element(EXTENSIONS, Der.sequence(extensions)));
+    }
+
+    /** A random serial number (section 4.1.2.2). */
+    public static BigInteger serial(Consumer<byte[]> random) {
+        byte[] bytes = new byte[SERIAL_BYTES];
+        random.accept(bytes);
+        return new BigInteger(1, bytes).setBit(SERIAL_BYTES * Byte.SIZE);
+    }
+
+    /** The input of the signature of a certificate request (PKCS#10, RFC 2986). */
+    public static byte[] request(X500Principal subject, byte[] publicKey, List<Octets> extensions) {
+        byte[] attributes = extensions.isEmpty()
+                ? new byte[0]
+                : Der.element(
+                        Der.SEQUENCE,
+                        Der.identifier(EXTENSION_REQUEST),
+                        Der.element(Der.SET, Der.sequence(extensions)));
+        return Der.element(
+                Der.SEQUENCE,
+                Der.unsigned(new byte[1]),
+                subject.getEncoded(),
+                publicKey,
+                Der.element(Der.CONTEXT_0, attributes));
     }
 
     /** Joins the parts of a certificate or a certificate request. */

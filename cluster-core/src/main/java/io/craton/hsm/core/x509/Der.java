@@ -186,6 +186,11 @@ public final class Der {
             return length;
         }
 
+        /** The next element with its tag and length. */
+        public Octets whole(int tag) throws MalformedException {
+            return Octets.wrap(element(tag, enter(tag).rest()));
+        }
+
         /** A copy of the remaining bytes. */
         public byte[] rest() {
             return Arrays.copyOfRange(bytes, position, end);

@@ -27,11 +27,18 @@ public final class Extensions {
     public static final Octets AUTHORITY =
             of(BASIC_CONSTRAINTS, true, Der.element(Der.SEQUENCE, TRUE.toByteArray(), Der.unsigned(new byte[1])));
 
+    /** The basic constraints of a CA without a limit on its subordinate CAs. */
+    public static final Octets ROOT_AUTHORITY =
+            of(BASIC_CONSTRAINTS, true, Der.element(Der.SEQUENCE, TRUE.toByteArray()));
+
     /** The key usage digitalSignature. */
     public static final Octets SIGNS_DATA = keyUsage("0780");
 
     /** The key usage keyCertSign. */
     public static final Octets SIGNS_CERTIFICATES = keyUsage("0204");
+
+    /** The key usages keyCertSign and cRLSign. */
+    public static final Octets SIGNS_CERTIFICATES_AND_LISTS = keyUsage("0106");
 
     private Extensions() {}
 

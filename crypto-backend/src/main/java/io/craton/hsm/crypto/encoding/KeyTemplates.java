@@ -162,17 +162,13 @@ public final class KeyTemplates {
                 .put(ObjectClass.CERTIFICATE)
                 .put(AttributeType.CERTIFICATE_TYPE, CKC_X_509)
                 .put(AttributeType.VALUE, Octets.copyOf(encoded))
-                .put(AttributeType.SERIAL_NUMBER, next(fields, Der.INTEGER));
+                .put(AttributeType.SERIAL_NUMBER, fields.whole(Der.INTEGER));
         fields.enter(Der.SEQUENCE);
-        certificate.put(AttributeType.ISSUER, next(fields, Der.SEQUENCE));
+        certificate.put(AttributeType.ISSUER, fields.whole(Der.SEQUENCE));
         fields.enter(Der.SEQUENCE);
         return certificate
-                .put(AttributeType.SUBJECT, next(fields, Der.SEQUENCE))
-                .put(AttributeType.PUBLIC_KEY_INFO, next(fields, Der.SEQUENCE))
+                .put(AttributeType.SUBJECT, fields.whole(Der.SEQUENCE))
+                .put(AttributeType.PUBLIC_KEY_INFO, fields.whole(Der.SEQUENCE))
                 .build();
-    }
-
-    private static Octets next(Der.Reader fields, int tag) throws Der.MalformedException {
-        return Octets.wrap(Der.element(tag, fields.enter(tag).rest()));
     }
 }

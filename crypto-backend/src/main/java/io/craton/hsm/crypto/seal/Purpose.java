@@ -10,7 +10,8 @@ public enum Purpose {
     REQUEST(6),
     OPERATOR(7),
     BACKUP(8),
-    RING(9);
+    RING(9),
+    ATTESTATION(12);
 
     private final byte id;
 

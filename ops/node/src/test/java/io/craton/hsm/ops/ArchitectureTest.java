@@ -85,7 +85,7 @@ class ArchitectureTest {
     private static final Module ADMIN = new Module(
             "ops/admin",
             "ops.admin.. ops.alerts.. ops.monitor.. ops.api.. ops.approvals.. ops.operators.. ops.http.. "
-                    + "ops.console.. ops.grpc.. ops.jmx.. ops.metrics..",
+                    + "ops.attest.. ops.console.. ops.grpc.. ops.jmx.. ops.metrics..",
             CORE,
             RAFT,
             CRYPTO,
@@ -228,7 +228,7 @@ class ArchitectureTest {
         String exported =
                 "UsableKey|PartialOperation|SignedFile|SigningKey|GeneratedKeyPair|KeyImport|KeyPairParameters"
                         + "|SecretMemory|SecretMemoryException|BackendStatus|SelfTest|SelfTestResult"
-                        + "|PemBlock|KeyTemplates|CertificationRequest";
+                        + "|PemBlock|KeyTemplates|SignatureScheme";
         noClasses()
                 .that(not(resideInAPackage(ROOT + "crypto..")))
                 .should()

@@ -92,6 +92,12 @@ public final class Api {
                         new InventoryResource(node, cluster).routes(),
                         new KeyExportResource(node, sessions).routes(),
                         new MigrationResource(node, sessions).routes(),
+                        new KeyCertificateResource(node, sessions).routes(),
+                        new AttestationKeyResource(node).routes(),
+                        new StatementResource(node, sessions).routes(),
+                        new TransportKeyResource(node, sessions).routes(),
+                        new TransferExportResource(node, sessions).routes(),
+                        new TransferImportResource(node, sessions).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)
                 .<Route<?, ?>>map(route -> approvals.before(route))

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param objects the main object first, each with all its public attributes
  * @param protection sentences on whether the key can leave the token, and on its origin
  * @param publicKey PEM; absent if there is none
+ * @param openSshKey the public key as a line of {@code authorized_keys}; absent if OpenSSH does not know its type
  * @param recorded whether the cluster records statistics
  * @param days the last 30 days in UTC, oldest first
  * @param recentUsers the most recent first
@@ -43,6 +44,7 @@ public record KeyDetails(
         List<ObjectView> objects,
         List<String> protection,
         @Nullable String publicKey,
+        @Nullable String openSshKey,
         List<CertificateEntry> certificates,
         boolean recorded,
         List<UsesOfDay> days,
@@ -92,6 +94,7 @@ public record KeyDetails(
                                     .toList(),
                             KeyWords.protection(group.main().attributes()),
                             publicKey.isEmpty() ? null : PemText.of("PUBLIC KEY", publicKey.toByteArray()),
+                            OpenSshKey.of(group.main()).orElse(null),
                             group.all(ObjectClass.CERTIFICATE).stream()
                                     .flatMap(it -> CertificateEntry.of(it, group.main()).stream())
                                     .toList(),

@@ -32,6 +32,7 @@ final class KeyResource {
      * @param usage {@code sign}, {@code encrypt}, {@code wrap} or {@code derive}, or several with commas; the default
      *     depends on the type
      * @param parameters of an HSS key, such as {@code H10/W8+H5/W8}; or the name of an XMSS or XMSS^MT parameter set
+     * @param extractable whether the key may be wrapped and transferred; default false
      */
     record KeyRequest(
             String type,
@@ -40,7 +41,12 @@ final class KeyResource {
             @Nullable Integer bits,
             @Nullable String curve,
             @Nullable String usage,
-            @Nullable String parameters) {}
+            @Nullable String parameters,
+            @Nullable Boolean extractable) {
+        boolean isExtractable() {
+            return Objects.requireNonNullElse(extractable, false);
+        }
+    }
 
     /**
      * @param publicKey absent for a secret key
@@ -71,7 +77,8 @@ final class KeyResource {
                         sessions,
                         call,
                         token -> "Generate " + words(call.request()) + " key "
-                                + ChangeSummary.quote(call.request().label()) + " in " + token.name())));
+                                + ChangeSummary.quote(call.request().label()) + " in " + token.name()
+                                + (call.request().isExtractable() ? " as an extractable key" : ""))));
     }
 
     private static String words(KeyRequest request) {
@@ -98,8 +105,8 @@ final class KeyResource {
                                 Function<ObjectClass, Attributes.Builder> common = objectClass -> identity.toBuilder()
                                         .putAll(KeyPurpose.attributes(purposes, objectClass, kind.type()));
                                 return kind.type().isSecret()
-                                        ? secret(access, kind, common, id)
-                                        : pair(access, kind, common, id);
+                                        ? secret(access, kind, common, id, request.isExtractable())
+                                        : pair(access, kind, common, id, request.isExtractable());
                             }));
         });
     }
@@ -167,14 +174,20 @@ final class KeyResource {
     }
 
     private static RouteResult<Generated> pair(
-            TokenAccess access, Kind kind, Function<ObjectClass, Attributes.Builder> common, String id) {
+            TokenAccess access,
+            Kind kind,
+            Function<ObjectClass, Attributes.Builder> common,
+            String id,
+            boolean extractable) {
         // Only HSS has its parameters in the template of the private key.
         ObjectClass sized = kind.type() == KeyType.HSS ? ObjectClass.PRIVATE_KEY : ObjectClass.PUBLIC_KEY;
         Function<ObjectClass, Attributes> template = objectClass -> common.apply(objectClass)
                 .putAll(objectClass == sized ? kind.size().build() : Attributes.NONE)
                 .build();
         Attributes publicKey = template.apply(ObjectClass.PUBLIC_KEY);
-        Attributes privateKey = NewKeys.protectedKey(template.apply(ObjectClass.PRIVATE_KEY));
+        Attributes privateKey = NewKeys.protectedKey(template.apply(ObjectClass.PRIVATE_KEY)).toBuilder()
+                .put(AttributeType.EXTRACTABLE, extractable)
+                .build();
         return access.ask(session -> new HsmRequest.GenerateKeyPair(
                         session, kind.mechanism(), Template.of(publicKey), Template.of(privateKey)))
                 .then(pair -> RouteResult.of(
@@ -182,9 +195,18 @@ final class KeyResource {
     }
 
     private static RouteResult<Generated> secret(
-            TokenAccess access, Kind kind, Function<ObjectClass, Attributes.Builder> common, String id) {
-        Attributes key = NewKeys.protectedKey(
-                common.apply(ObjectClass.SECRET_KEY).putAll(kind.size().build()).build());
+            TokenAccess access,
+            Kind kind,
+            Function<ObjectClass, Attributes.Builder> common,
+            String id,
+            boolean extractable) {
+        Attributes key =
+                NewKeys.protectedKey(common.apply(ObjectClass.SECRET_KEY)
+                                .putAll(kind.size().build())
+                                .build())
+                        .toBuilder()
+                        .put(AttributeType.EXTRACTABLE, extractable)
+                        .build();
         return access.ask(session -> new HsmRequest.GenerateKey(session, kind.mechanism(), Template.of(key)))
                 .then(handle -> RouteResult.of(new Generated(KeyEntry.handle(handle), null, id)));
     }

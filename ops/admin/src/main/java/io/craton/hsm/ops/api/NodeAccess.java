@@ -9,6 +9,7 @@ import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
@@ -64,6 +65,11 @@ public interface NodeAccess {
     /** The members that are known to be sealed. Does not block. */
     default Set<String> sealedNodes() {
         return keyProtection().map(KeyProtectionService::sealedNodes).orElse(Set.of());
+    }
+
+    /** The attestation key, which signs statements. */
+    default Optional<AttestationService> attestation() {
+        return Optional.empty();
     }
 
     /** The active alerts. */

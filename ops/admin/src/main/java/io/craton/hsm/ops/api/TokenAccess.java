@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -44,6 +45,19 @@ record TokenAccess(HsmService hsm, AdminService admin, TokenSession session, lon
                         hsm -> ServingNode.admin(
                                 node, admin -> next.apply(new TokenAccess(hsm, admin, session, call.deadlineNanos())))))
                 .orElseGet(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
+    }
+
+    /** For a route with the path variable {@code key}. */
+    static <R> RouteResult<R> withKey(
+            NodeAccess node,
+            TokenSessions sessions,
+            ApiCall<?> call,
+            BiFunction<TokenAccess, ObjectSummary, RouteResult<R>> next) {
+        return of(
+                node,
+                sessions,
+                call,
+                access -> access.object(call.parameter("key")).then(key -> next.apply(access, key)));
     }
 
     SlotId slot() {

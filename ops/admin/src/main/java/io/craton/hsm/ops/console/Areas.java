@@ -20,6 +20,7 @@ final class Areas {
         new RotationPages(api, writer, keys).addTo(routes);
         new InventoryPages(api, writer).addTo(routes);
         new KeyForms(api, writer).addTo(routes);
+        new TransferPages(api, writer).addTo(routes);
         new TokenPages(api, writer).addTo(routes);
         new SessionPages(api, writer).addTo(routes);
 
@@ -29,6 +30,7 @@ final class Areas {
         new CertificatePages(api, writer).addTo(routes);
         new AuditPages(api, writer).addTo(routes);
         new KeyUsagePages(api, writer).addTo(routes);
+        new AttestationPages(api, writer).addTo(routes);
         return routes;
     }
 }

@@ -71,6 +71,10 @@ record Change(String path, AdminOperation operation, String next, String done, F
     }
 
     FormResult result(Reply reply, Map<String, String> parameters) {
+        return FormResult.of(reply, done, nextPage(parameters));
+    }
+
+    String nextPage(Map<String, String> parameters) {
         String target = next;
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             target = target.replace(
@@ -78,6 +82,6 @@ record Change(String path, AdminOperation operation, String next, String done, F
                     URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8)
                             .replace("+", "%20"));
         }
-        return FormResult.of(reply, done, target);
+        return target;
     }
 }

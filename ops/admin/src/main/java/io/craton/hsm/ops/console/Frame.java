@@ -53,6 +53,7 @@ public record Frame(
 
         OPERATORS("Oversight", "/operators", "Operators", 'o', AdminOperation.PROVIDER_LIST),
 
+        ATTESTATION("Oversight", "/attestation", "Attestation", 'v', AdminOperation.ATTESTATION_KEY_SHOW),
         NODES("Cluster", "/nodes", "Nodes", 'n', AdminOperation.CLUSTER_SHOW),
 
         BACKUPS("Cluster", "/backups", "Backups", 'b', AdminOperation.BACKUP_LIST),

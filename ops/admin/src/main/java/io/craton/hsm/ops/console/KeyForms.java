@@ -23,7 +23,9 @@ final class KeyForms implements Area {
             .with("pin");
     private static final Change GENERATE = Change.of(
                     "/slots/{slot}/generate", AdminOperation.KEY_GENERATE, KEYS, "Key generated.")
-            .with(List.of("type", "label", "id", "bits", "curve", "usage", "parameters"), List.of("bits"));
+            .with(
+                    List.of("type", "label", "id", "bits", "curve", "usage", "parameters", "extractable"),
+                    List.of("bits", "extractable"));
     private static final Change IMPORT = Change.of("/slots/{slot}/import", AdminOperation.KEY_IMPORT, KEYS, "")
             .with(
                     List.of("pem", "file", "password", "alias", "label", "id", "usage", "exportable"),
@@ -136,7 +138,7 @@ final class KeyForms implements Area {
     }
 
     private FormResult csr(SignedInRequest request, Map<String, String> path) {
-        Reply reply = CSR.ask(api, request, path);
+
         String slot = path.getOrDefault("slot", "");
         String key = path.getOrDefault("key", "");
         String command = CommandLines.key("csr", slot, key) + " --subject "
@@ -145,16 +147,12 @@ final class KeyForms implements Area {
                         .filter(name -> !name.isEmpty())
                         .map(name -> " --san " + CommandLines.quoted(name))
                         .collect(Collectors.joining());
-        return reply.answer()
-                .<FormResult>map(signed -> new FormResult.Shown(writer.page(
-                        "key-csr.jte",
-                        writer.frame(request, Frame.Section.OBJECTS, "Certificate signing request", command),
-                        Map.of(
-                                "csr",
-                                signed.path("csr").asText(),
-                                "back",
-                                "/slots/" + slot + "/keys/" + key + "?view=certificates"))))
-                .orElseGet(() -> CSR.result(reply, path));
+        return new TextResult(
+                        "Certificate signing request",
+                        "Send this request to your certificate authority, then add the certificate to the key. The request is not stored.",
+                        "csr",
+                        "request.csr")
+                .show(api, writer, request, CSR, path, command);
     }
 
     private FormResult removeLimit(SignedInRequest request, Map<String, String> path) {

@@ -221,11 +221,11 @@ final class KeyPages implements Area {
                 Map.of("limit", "1")));
     }
 
-    private static boolean isNotFound(Reply reply) {
+    static boolean isNotFound(Reply reply) {
         return reply instanceof Reply.Refused it && it.status() == 404;
     }
 
-    private Page ended(SignedInRequest request, Map<String, String> wanted) {
+    Page ended(SignedInRequest request, Map<String, String> wanted) {
         request.session().use(Optional.empty()).ifPresent(token -> token.close(api, request.caller()));
         request.session().setNotice(new Frame.Notice(false, "Your token session has ended", "Open the token again."));
         return open(request, wanted);

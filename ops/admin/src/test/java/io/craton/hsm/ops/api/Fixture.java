@@ -14,6 +14,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.keyring.KeyReplacement;
@@ -73,6 +74,13 @@ final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Optional<ClusterUpgrade> upgrade() {
         return Optional.empty();
+    }
+
+    Optional<AttestationService> attestation = Optional.empty();
+
+    @Override
+    public Optional<AttestationService> attestation() {
+        return attestation;
     }
 
     Optional<OperatorSettingsService> settings = Optional.empty();

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.Call;
@@ -23,6 +24,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
@@ -30,6 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,7 +44,10 @@ import java.util.stream.Stream;
 public final class KeyFixture implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Fixture fixture = new Fixture();
+    static final String SO_PIN = "87654321";
+
+    private final Fixture fixture;
+    private final int slot;
     private final String session;
 
     public final RouteCaller.Caller caller = new RouteCaller.Caller(
@@ -49,35 +55,84 @@ public final class KeyFixture implements AutoCloseable {
                     new OperatorId("certificate", "anne"), Set.of(Role.CRYPTO_OFFICER), SecondFactorUse.NOT_REQUIRED),
             "192.0.2.1");
 
-    private final List<Route<?, ?>> routes = Stream.of(
-                    new SlotResource(fixture).routes(),
-                    new TokenSessionResource(fixture, fixture.sessions).routes(),
-                    new ObjectResource(fixture, fixture.sessions).routes(),
-                    new KeyResource(fixture, fixture.sessions).routes(),
-                    new KeyLimitResource(fixture, fixture.sessions).routes(),
-                    new KeyDetailResource(fixture, fixture.sessions, false).routes(),
-                    new KeyImportResource(fixture, fixture.sessions).routes(),
-                    new KeyStateResource(fixture).routes(),
-                    new RotationResource(fixture, fixture.sessions).routes(),
-                    new InventoryResource(fixture, "test").routes(),
-                    new KeyExportResource(fixture, fixture.sessions).routes(),
-                    new MigrationResource(fixture, fixture.sessions).routes(),
-                    new UsageResource(fixture).routes())
-            .flatMap(List::stream)
-            .toList();
-
-    public final RouteCaller api = new RouteCaller(routes, new MemoryTrail().operators());
+    public final RouteCaller api;
 
     public KeyFixture() {
-        fixture.node.initialize(new SlotId(0), "demo");
+        this(new Fixture(), 0, "demo");
+    }
+
+    /** The same for a second token. Closing either closes both. */
+    KeyFixture second() {
+        fixture.admin.allSlotsAnswer = true;
+        return new KeyFixture(fixture, 1, "second");
+    }
+
+    private KeyFixture(Fixture fixture, int slot, String label) {
+        this.fixture = fixture;
+        this.slot = slot;
+        api = new RouteCaller(routes(fixture), new MemoryTrail().operators());
+        fixture.node.initialize(new SlotId(slot), label);
         session = done(api.ask(
                         caller,
                         AdminOperation.TOKEN_SESSION_OPEN,
-                        Map.of("slot", "0"),
+                        Map.of("slot", Integer.toString(slot)),
                         Map.of(),
                         json(Map.of("pin", "1234"))))
                 .path("tokenSession")
                 .asText();
+    }
+
+    private static List<Route<?, ?>> routes(Fixture fixture) {
+        return Stream.of(
+                        new SlotResource(fixture).routes(),
+                        new TokenSessionResource(fixture, fixture.sessions).routes(),
+                        new ObjectResource(fixture, fixture.sessions).routes(),
+                        new KeyResource(fixture, fixture.sessions).routes(),
+                        new KeyDetailResource(fixture, fixture.sessions, false).routes(),
+                        new KeyImportResource(fixture, fixture.sessions).routes(),
+                        new KeyStateResource(fixture).routes(),
+                        new RotationResource(fixture, fixture.sessions).routes(),
+                        new InventoryResource(fixture, "test").routes(),
+                        new KeyExportResource(fixture, fixture.sessions).routes(),
+                        new MigrationResource(fixture, fixture.sessions).routes(),
+                        new KeyLimitResource(fixture, fixture.sessions).routes(),
+                        new KeyCertificateResource(fixture, fixture.sessions).routes(),
+                        new AttestationKeyResource(fixture).routes(),
+                        new StatementResource(fixture, fixture.sessions).routes(),
+                        new TransportKeyResource(fixture, fixture.sessions).routes(),
+                        new TransferExportResource(fixture, fixture.sessions).routes(),
+                        new TransferImportResource(fixture, fixture.sessions).routes(),
+                        new UsageResource(fixture).routes())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    void attestWith(AttestationService service) {
+        fixture.attestation = Optional.of(service);
+    }
+
+    Reply asSecurityOfficer(AdminOperation operation, Map<String, ?> fields) {
+        Operator officer = new Operator(
+                new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
+        return api.ask(
+                new RouteCaller.Caller(officer, "192.0.2.2"),
+                operation,
+                Map.of("slot", Integer.toString(slot)),
+                Map.of(),
+                json(fields));
+    }
+
+    String labelled(String label) {
+        return list(Map.of("search", label)).at("/keys/0/key").asText();
+    }
+
+    /** Sends one request as the user of the operator's session. */
+    <R> Outcome<R> once(Function<SessionHandle, HsmRequest<R>> request) {
+        TokenSession open =
+                fixture.sessions.find(session, caller.operator().id()).orElseThrow();
+        return open.use(
+                System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
+                call -> fixture.hsm.ask(call, request.apply(open.handle())));
     }
 
     public NodeAccess node() {
@@ -85,7 +140,7 @@ public final class KeyFixture implements AutoCloseable {
     }
 
     /** @param key the path variable for a key or an object; empty if the route has none */
-    public Reply call(AdminOperation operation, String key, Map<String, String> fields) {
+    public Reply call(AdminOperation operation, String key, Map<String, ?> fields) {
         Map<String, String> path = new HashMap<>();
         operation
                 .variables()
@@ -93,7 +148,12 @@ public final class KeyFixture implements AutoCloseable {
         path.replace("slot", "0");
         return operation.method().hasBody()
                 ? api.ask(caller, operation, path, Map.of(), json(fields))
-                : api.ask(caller, operation, path, fields, new byte[0]);
+                : api.ask(
+                        caller,
+                        operation,
+                        path,
+                        JSON.convertValue(fields, new TypeReference<Map<String, String>>() {}),
+                        new byte[0]);
     }
 
     /** Like {@link #call}, for a body with numbers. */
@@ -132,7 +192,7 @@ public final class KeyFixture implements AutoCloseable {
             return call;
         };
         SessionHandle handle = ((Outcome.Done<SessionHandle>)
-                        fixture.hsm.ask(calls.get(), new HsmRequest.OpenSession(new SlotId(0), true)))
+                        fixture.hsm.ask(calls.get(), new HsmRequest.OpenSession(new SlotId(slot), true)))
                 .value();
         var _ = fixture.hsm.ask(
                 calls.get(),
@@ -161,7 +221,7 @@ public final class KeyFixture implements AutoCloseable {
         return ((Reply.Refused) reply).detail();
     }
 
-    private static byte[] json(Map<String, String> fields) {
+    private static byte[] json(Map<String, ?> fields) {
         return JSON.valueToTree(fields).toString().getBytes(StandardCharsets.UTF_8);
     }
 

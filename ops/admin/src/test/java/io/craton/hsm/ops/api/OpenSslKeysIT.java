@@ -1,16 +1,21 @@
 package io.craton.hsm.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +99,67 @@ class OpenSslKeysIT {
                 .isEqualTo(pem);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "RSA",
+                "EC -pkeyopt ec_paramgen_curve:P-256",
+                "EC -pkeyopt ec_paramgen_curve:P-384",
+                "EC -pkeyopt ec_paramgen_curve:P-521"
+            })
+    void writesThePublicKeyAsOpenSshDoes(String options) throws Exception {
+        openssl("genpkey -out key.pem -algorithm " + options);
+        String pem = openssl("pkey -in key.pem -pubout");
+        Files.writeString(directory.resolve("key.pub"), pem);
+
+        JsonNode shown =
+                keys.show(imported(pem, Map.of("label", "one\nline")).path(0).asText());
+
+        assertThat(shown.path("openSshKey").asText())
+                .isEqualTo(run("ssh-keygen -i -m PKCS8 -f key.pub").strip() + " one?line");
+    }
+
+    /** Older versions of ssh-keygen cannot convert these keys from PEM. */
+    @Test
+    void writesAnEd25519KeyThatOpenSshReads() throws Exception {
+        JsonNode shown = keys.show(keys.generate("ed25519", "login"));
+        String line = shown.path("openSshKey").asText();
+        Files.writeString(directory.resolve("key.pub"), line + "\n");
+
+        assertThat(run("ssh-keygen -l -f key.pub")).contains("256 SHA256:", "login (ED25519)");
+        byte[] info =
+                PemText.read("PUBLIC KEY", shown.path("publicKey").asText()).orElseThrow();
+        assertThat(Base64.getDecoder().decode(line.split(" ", -1)[1]))
+                .endsWith(Arrays.copyOfRange(info, info.length - 32, info.length));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rsa, false", "ec, true", "ed25519, false"})
+    void issuesAndStoresASelfSignedCertificate(String type, boolean authority) throws Exception {
+        String key = keys.generate(type, "tls");
+
+        String certificate = KeyFixture.done(keys.call(
+                        AdminOperation.KEY_SELF_SIGN,
+                        key,
+                        Map.of(
+                                "subject",
+                                "CN=pay",
+                                "names",
+                                "pay.example.com",
+                                "days",
+                                20_000,
+                                "authority",
+                                authority)))
+                .path("certificate")
+                .asText();
+
+        Files.writeString(directory.resolve("self.pem"), certificate);
+        assertThat(openssl("verify -check_ss_sig -verify_hostname pay.example.com -CAfile self.pem self.pem"))
+                .contains("OK");
+        assertThat(openssl("x509 -in self.pem -noout -text")).contains(authority ? "CA:TRUE" : "CA:FALSE");
+        assertThat(keys.show(key).at("/certificates/0/pem").asText()).isEqualTo(certificate);
+    }
+
     private void assertVerifiedRequest(String key) throws Exception {
         Map<String, String> request = Map.of(
                 "subject",
@@ -123,8 +189,13 @@ class OpenSslKeysIT {
     }
 
     private String openssl(String arguments) throws IOException, InterruptedException {
+        return run("openssl " + arguments);
+    }
+
+    private String run(String command) throws IOException, InterruptedException {
+        assumeTrue(!command.startsWith("ssh-keygen") || Files.isExecutable(Path.of("/usr/bin/ssh-keygen")));
         Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(("openssl " + arguments).split(" "))
+        Process process = new ProcessBuilder(command.split(" "))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

@@ -194,7 +194,7 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 SESSIONS + "/keys",
-                new KeyRequest(type, type, null, null, null, null, parameters),
+                new KeyRequest(type, type, null, null, null, null, parameters, null),
                 "token-session",
                 session);
     }
@@ -303,7 +303,7 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 SESSIONS + "/keys",
-                new KeyRequest(type, "a label", id, bits, curve, null, null),
+                new KeyRequest(type, "a label", id, bits, curve, null, null, null),
                 "token-session",
                 session);
     }

@@ -123,6 +123,8 @@ class RoutePermissionTest {
                 AdminOperation.BACKUP_DOWNLOAD,
                 AdminOperation.BACKUP_VERIFY,
                 AdminOperation.LOG_SET_LEVEL,
+                AdminOperation.KEY_ATTEST,
+                AdminOperation.KEY_USAGE_STATEMENT,
                 AdminOperation.SELF_TEST_RUN);
         for (Route<?, ?> route : routes) {
             assertThat(route.operation().supportsApproval())

@@ -98,6 +98,8 @@ public final class AdminCli {
         commands.put("key", KeyCommands.class);
         commands.put("object", ObjectCommands.class);
         commands.put("import", ImportCommands.class);
+        commands.put("attest", AttestCommands.class);
+        commands.put("transfer", TransferCommands.class);
         commands.put("application", ApplicationCommands.class);
         commands.put("session", SessionCommands.class);
         commands.put("pin", PinCommands.class);

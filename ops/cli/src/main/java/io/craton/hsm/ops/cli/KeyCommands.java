@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -22,8 +21,11 @@ import picocli.CommandLine.Option;
             KeyCommands.Show.class,
             KeyCommands.PublicKey.class,
             KeyCommands.Certificates.class,
-            KeyCommands.Csr.class,
             KeyLimitCommands.class,
+            KeyCertificateCommands.Csr.class,
+            KeyCertificateCommands.SelfSign.class,
+            AttestCommands.Attest.class,
+            AttestCommands.UsageStatement.class,
             ObjectCommands.Generate.class,
             KeyImportCommand.class,
             KeyExportCommand.class,
@@ -168,17 +170,26 @@ final class KeyCommands {
     @Command(
             name = "public-key",
             description = {
-                "Print the public key as PEM.",
+                "Print the public key as PEM, or for OpenSSH.",
                 "",
                 "Example: craton-admin key public-key --token payments --public signing > signing.pem"
             })
     static final class PublicKey extends OfKey {
+        @Option(names = "--openssh", description = "Print a line for authorized_keys, with the label as its comment.")
+        private boolean forOpenSsh;
+
         @Override
         int run(AdminClient client, String session, JsonNode details) throws CliException {
             if (!details.has("publicKey")) {
                 throw new CliException(ExitCode.FAILED, "this key has no public key");
             }
-            return printField(details, "publicKey", details.path("publicKey").asText());
+            if (forOpenSsh && !details.has("openSshKey")) {
+                throw new CliException(ExitCode.FAILED, "OpenSSH supports only RSA, Ed25519, P-256, P-384 and P-521");
+            }
+            return forOpenSsh
+                    ? printField(
+                            details, "openSshKey", details.path("openSshKey").asText() + System.lineSeparator())
+                    : printField(details, "publicKey", details.path("publicKey").asText());
         }
     }
 
@@ -201,47 +212,6 @@ final class KeyCommands {
                     ClusterText.stream(details.path("certificates"))
                             .map(it -> it.path("pem").asText())
                             .collect(Collectors.joining()));
-        }
-    }
-
-    @Command(
-            name = "csr",
-            description = {
-                "Sign a certificate signing request with a key, and print it as PEM.",
-                "",
-                "Example: craton-admin key csr --token payments signing --subject CN=pay.example.com --san pay.example.com > signing.csr"
-            })
-    static final class Csr extends AdminCommand {
-        @Mixin
-        private TokenLogin login = new TokenLogin();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
-
-        @Option(
-                names = "--subject",
-                required = true,
-                paramLabel = "NAME",
-                description = "Distinguished name, for example CN=pay.example.com,O=Example.")
-        private String subject = "";
-
-        @Option(
-                names = "--san",
-                paramLabel = "NAME",
-                description = "Subject alternative name: a DNS name, IP address, email address or URI. Repeatable.")
-        private List<String> names = new ArrayList<>();
-
-        @Override
-        public Integer call() throws CliException {
-            key.check();
-            return login.within(client(), (client, session) -> {
-                try (RequestBody body =
-                        new RequestBody().put("subject", subject).put("names", String.join(",", names))) {
-                    JsonNode signed = client.send(AdminOperation.KEY_CSR, body, session, key.handle(client, session));
-                    print(signed, () -> signed.path("csr").asText());
-                    return ExitCode.OK;
-                }
-            });
         }
     }
 

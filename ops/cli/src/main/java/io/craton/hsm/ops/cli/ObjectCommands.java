@@ -160,7 +160,7 @@ final class ObjectCommands {
     @Command(
             name = "generate",
             description = {
-                "Generate a key or key pair (private, sensitive, not extractable).",
+                "Generate a key or key pair (private, sensitive, by default not extractable).",
                 "",
                 "Example: craton-admin object generate --slot 0 --type ec --label signing"
             })
@@ -206,6 +206,9 @@ final class ObjectCommands {
         @Option(names = "--usage", paramLabel = "LIST", description = KeyCommands.USAGE_HELP)
         private @Nullable String usage;
 
+        @Option(names = "--extractable", description = "Allow the key to be wrapped and transferred to other tokens.")
+        private boolean extractable;
+
         @Override
         public Integer call() throws CliException {
             return login.within(client(), this::generate);
@@ -229,6 +232,9 @@ final class ObjectCommands {
                 }
                 if (usage != null) {
                     body.put("usage", usage);
+                }
+                if (extractable) {
+                    body.put("extractable", true);
                 }
                 JsonNode made = client.send(AdminOperation.KEY_GENERATE, body, session);
                 return done(made, created(made, keyId));

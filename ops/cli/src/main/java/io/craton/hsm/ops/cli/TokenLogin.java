@@ -40,7 +40,15 @@ class TokenLogin extends TokenOption {
 
     /** Opens a session, runs the action and closes the session. */
     int within(AdminClient client, Work work) throws CliException {
-        String session = open(client);
+        int slot = slot(client);
+        return within(
+                client,
+                open(client, slot, needsPin() ? SecretSource.read(pinFile, "User PIN", "--pin-file") : new char[0]),
+                work);
+    }
+
+    /** Runs the action and closes the session. */
+    static int within(AdminClient client, String session, Work work) throws CliException {
         int exitCode;
         try {
             exitCode = work.within(client, session);
@@ -56,11 +64,10 @@ class TokenLogin extends TokenOption {
         return exitCode;
     }
 
-    private String open(AdminClient client) throws CliException {
-        int slot = slot(client);
+    /** @param pin empty for no login; wiped */
+    static String open(AdminClient client, int slot, char[] pin) throws CliException {
         try (RequestBody body = new RequestBody()) {
-            if (needsPin()) {
-                char[] pin = SecretSource.read(pinFile, "User PIN", "--pin-file");
+            if (pin.length > 0) {
                 body.secret("pin", pin);
                 Arrays.fill(pin, '\0');
             }

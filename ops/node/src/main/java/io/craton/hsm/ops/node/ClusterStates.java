@@ -16,6 +16,7 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
+import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.keyring.AgreedJournal;
@@ -38,6 +39,7 @@ final class ClusterStates {
             AgreedOperators.KIND,
             AgreedSettings.KIND,
             OperatorCertificateService.KIND,
+            AttestationService.KIND,
             ClusterUpgrade.KIND,
             KeyReplacement.KIND,
             KeyProtectionService.KIND,
@@ -73,6 +75,7 @@ final class ClusterStates {
                 OperatorCertificateService.journal(agreed),
                 BackupRuns.journal(agreed),
                 KeyProtectionService.journal(agreed),
+                AttestationService.journal(agreed, clusterKey),
                 new AgreedJournal<>(
                         agreed.state(ClusterUpgrade.KIND),
                         ClusterUpgrade.KIND,

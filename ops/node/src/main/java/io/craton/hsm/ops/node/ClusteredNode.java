@@ -32,6 +32,7 @@ import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.config.NodeConfiguration;
@@ -348,6 +349,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public Optional<ClusterUpgrade> upgrade() {
                 return Optional.ofNullable(serving).map(ServingParts::upgrade);
+            }
+
+            @Override
+            public Optional<AttestationService> attestation() {
+                return Optional.ofNullable(serving).map(ServingParts::attestation);
             }
 
             @Override

@@ -37,6 +37,7 @@ import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.applications.ImportCheck;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.config.Hosts;
@@ -50,6 +51,7 @@ import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
 import io.craton.hsm.ops.operators.OperatorSignInService;
+import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import io.craton.hsm.ops.upgrade.KnownLevel;
 import io.craton.hsm.raft.GroupId;
@@ -84,6 +86,7 @@ final class ServingParts implements AutoCloseable {
     private final ClusterUpgrade upgrade;
     private final KeyReplacement keys;
     private final KeyProtectionService keyProtection;
+    private final AttestationService attestation;
     private final ApprovalService approvals;
     private final ApplicationService applications;
     private final GatewaySettings gatewaySettings;
@@ -106,6 +109,7 @@ final class ServingParts implements AutoCloseable {
             ClusterUpgrade upgrade,
             KeyReplacement keys,
             KeyProtectionService keyProtection,
+            AttestationService attestation,
             ApprovalService approvals,
             ApplicationService applications,
             GatewaySettings gatewaySettings) {
@@ -121,6 +125,7 @@ final class ServingParts implements AutoCloseable {
         this.upgrade = upgrade;
         this.keys = keys;
         this.keyProtection = keyProtection;
+        this.attestation = attestation;
         this.approvals = approvals;
         this.applications = applications;
         this.gatewaySettings = gatewaySettings;
@@ -244,6 +249,17 @@ final class ServingParts implements AutoCloseable {
                     upgrade,
                     keys,
                     keyProtection,
+                    new AttestationService(
+                            agreed,
+                            crypto,
+                            clusterKey,
+                            level::get,
+                            new AttestationService.Issuer(
+                                    configuration.cluster().name(),
+                                    raft.name(),
+                                    ProgramVersion.number(),
+                                    system::keyPolicy,
+                                    admin.time())),
                     approvals,
                     applications,
                     gateway(configuration.gateway(), certificates, raft.name())
@@ -311,6 +327,10 @@ final class ServingParts implements AutoCloseable {
 
     KeyProtectionService keyProtection() {
         return keyProtection;
+    }
+
+    AttestationService attestation() {
+        return attestation;
     }
 
     ApprovalService approvals() {

@@ -17,6 +17,7 @@ import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.attest.AttestationKeys;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.feature.ClusterLevel;
@@ -57,6 +58,7 @@ class PersistedTypesTest {
             new LeavingEvent.Gone("n1"),
             new ProtectionState.Replaced(ProtectionState.BLANK),
             new CertificateEvent.Renewed(),
+            new AttestationKeys.Replaced(AttestationKeys.BLANK),
             new AlertEvent.BackupMade(1),
             new BackupRuns.Changed(BackupRuns.NONE),
             new Hold("lease", "n1", 1),

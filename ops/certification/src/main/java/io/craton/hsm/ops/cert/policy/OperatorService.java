@@ -31,14 +31,26 @@ record OperatorService(Permission permission, Set<Operation> operations, Map<Ssp
             new OperatorService(Permission.OPERATE_NODES, Map.of()),
             new OperatorService(Permission.MAKE_BACKUP, Map.of(CLUSTER_KEY, "E")),
             new OperatorService(Permission.EXPIRE_BACKUPS, Map.of(CLUSTER_KEY, "E")),
-            new OperatorService(Permission.CHANGE_CLUSTER_KEY, Map.of(CLUSTER_KEY, "WZ")),
+            new OperatorService(Permission.CHANGE_CLUSTER_KEY, Map.of(CLUSTER_KEY, "WZ", Ssp.ATTESTATION_KEY, "GEZ")),
             new OperatorService(
                     Permission.MANAGE_TOKENS, Map.of(PIN, "WZ", SECRET_KEY, "Z", PRIVATE_KEY, "Z", PUBLIC_KEY, "Z")),
             new OperatorService(
                     Permission.MANAGE_OBJECTS,
-                    Stream.concat(ApplicationService.GENERATE.operations().stream(), Stream.of(Operation.SIGN))
+                    Stream.concat(
+                                    ApplicationService.GENERATE.operations().stream(),
+                                    Stream.of(Operation.SIGN, Operation.WRAP, Operation.UNWRAP))
                             .collect(Collectors.toUnmodifiableSet()),
-                    Map.of(PIN, "W", SECRET_KEY, "GWZ", PRIVATE_KEY, "GWEZ", PUBLIC_KEY, "GRWZ")),
+                    Map.of(
+                            PIN,
+                            "W",
+                            SECRET_KEY,
+                            "GWZ",
+                            PRIVATE_KEY,
+                            "GWEZ",
+                            PUBLIC_KEY,
+                            "GRWZ",
+                            Ssp.ATTESTATION_KEY,
+                            "E")),
             new OperatorService(Permission.MANAGE_APPLICATIONS, Map.of()),
             new OperatorService(Permission.MANAGE_OPERATORS, Map.of(OPERATOR_SECRET, "Z")),
             new OperatorService(Permission.APPROVE_REQUESTS, Map.of()),

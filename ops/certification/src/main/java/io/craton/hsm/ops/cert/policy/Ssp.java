@@ -39,6 +39,7 @@ enum Ssp {
             "256 bits",
             "256 bits",
             "Symmetric Key"),
+    ATTESTATION_KEY("Attestation key", "Signs statements about keys", "P-256", "128 bits", "Signature Generation Key"),
     TLS_KEY(
             "TLS private key of a node",
             "Authenticates the node to other nodes, applications and operators",

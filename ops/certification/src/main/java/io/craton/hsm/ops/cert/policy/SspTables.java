@@ -119,7 +119,7 @@ final class SspTables {
             case SECRET_KEY, PRIVATE_KEY -> List.of(CALL, ANSWER, WRAPPED, NODES);
             case PUBLIC_KEY -> List.of(CALL, ANSWER, REQUEST, NODES);
             case PIN -> List.of(CALL, REQUEST, NODES);
-            case DATA_KEY -> List.of(NODES);
+            case DATA_KEY, ATTESTATION_KEY -> List.of(NODES);
             case CLUSTER_KEY -> List.of(READING, NODES);
             case TLS_KEY -> List.of(READING);
             case OPERATOR_SECRET -> List.of(REQUEST);
@@ -132,7 +132,7 @@ final class SspTables {
         Storage sealed = new Storage(JOURNAL.name(), "Encrypted", "AES-GCM of the JDK, not validated");
         Storage file = new Storage(FILES.name(), "Plaintext", "");
         return switch (ssp) {
-            case SECRET_KEY, PRIVATE_KEY, PUBLIC_KEY, DATA_KEY -> List.of(memory, sealed);
+            case SECRET_KEY, PRIVATE_KEY, PUBLIC_KEY, DATA_KEY, ATTESTATION_KEY -> List.of(memory, sealed);
             case CLUSTER_KEY, TLS_KEY -> List.of(memory, file);
             case PIN, PIN_KEY, OPERATOR_SECRET, ENTROPY, DRBG_STATE -> List.of(memory);
         };
@@ -144,6 +144,7 @@ final class SspTables {
                 "Until it is destroyed; for a session key, until the session closes";
             case DATA_KEY -> "Until the token is initialised; in memory until the last logout";
             case CLUSTER_KEY, TLS_KEY -> "Until it is replaced";
+            case ATTESTATION_KEY -> "Until it is replaced; in memory for one call";
             case DRBG_STATE -> "Until the process exits";
             case PIN, PIN_KEY, OPERATOR_SECRET, ENTROPY -> "For one call";
         };
@@ -154,6 +155,7 @@ final class SspTables {
             case SECRET_KEY, PRIVATE_KEY, PUBLIC_KEY -> List.of(DESTRUCTION, INITIALISATION, STOP);
             case DATA_KEY -> List.of(INITIALISATION, LOGOUT, STOP);
             case CLUSTER_KEY, TLS_KEY -> List.of(STOP, REMOVAL);
+            case ATTESTATION_KEY -> List.of(USE, REMOVAL);
             case DRBG_STATE -> List.of(STOP);
             case PIN, PIN_KEY, OPERATOR_SECRET, ENTROPY -> List.of(USE);
         };
@@ -168,6 +170,7 @@ final class SspTables {
             case PIN_KEY -> List.of(with(Ssp.PIN, "Derived From"), with(Ssp.DATA_KEY, "Encrypts"));
             case DATA_KEY -> List.of(with(Ssp.PIN_KEY, "Encrypted By"), with(Ssp.CLUSTER_KEY, "Encrypted By"));
             case CLUSTER_KEY -> List.of(with(Ssp.DATA_KEY, "Encrypts"));
+            case ATTESTATION_KEY -> List.of(with(Ssp.CLUSTER_KEY, "Encrypted By"));
             case ENTROPY -> List.of(with(Ssp.DRBG_STATE, "Derives"));
             case DRBG_STATE -> List.of(with(Ssp.ENTROPY, "Derived From"));
             case TLS_KEY, OPERATOR_SECRET -> List.of();

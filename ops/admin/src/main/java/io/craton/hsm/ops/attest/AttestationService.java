@@ -1,0 +1,285 @@
+package io.craton.hsm.ops.attest;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.actors.agreed.AgreedKind;
+import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.actors.agreed.AgreedStates;
+import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.attest.AttestationException;
+import io.craton.hsm.core.attest.AttestationKeys;
+import io.craton.hsm.core.attest.AttestationKeys.Key;
+import io.craton.hsm.core.attest.AttestationKeys.Replaced;
+import io.craton.hsm.core.attest.StatementFormat;
+import io.craton.hsm.core.attest.StatementVerifier;
+import io.craton.hsm.core.audit.AuditTree;
+import io.craton.hsm.core.audit.AuditTreeEvent;
+import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.x509.CertificateWriter;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.crypto.seal.Sealer;
+import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.ops.keyring.AgreedJournal;
+import java.math.BigInteger;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * Manages the attestation key and signs statements. The key signs only certificates that this class has built, and its
+ * own request. Each statement names its type, so that none can pass for another. Thread-safe; methods block.
+ */
+public final class AttestationService {
+    public static final AgreedKind<AttestationKeys, Replaced> KIND = new AgreedKind<>(
+            17,
+            "attestation-keys",
+            AttestationKeys.BLANK,
+            (_, event) -> event.keys(),
+            new PersistedType<>(
+                    "attestation-keys.state", AttestationKeys.class, AttestationKeys::encode, AttestationKeys::decode),
+            new PersistedType<>("attestation-keys.event", Replaced.class, Replaced::encode, Replaced::decode));
+
+    /** Longer than a failover takes. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+    private static final Duration SELF_SIGNED_LIFETIME = Duration.ofDays(3_653);
+
+    /** The facts about this node and its cluster that every statement contains. */
+    public record Issuer(
+            String cluster, String node, String version, Supplier<KeyPolicy> keyPolicy, InstantSource time) {}
+
+    /**
+     * @param pem the statement, followed by its chain without the root CA
+     * @param sha256 of the statement's DER
+     */
+    public record Statement(String pem, String sha256) {}
+
+    private final AgreedState<AttestationKeys, Replaced> state;
+    private final AgreedState<AuditTree, AuditTreeEvent> audit;
+    private final CryptoModule crypto;
+    private final AttestationSigner signer;
+    private final Supplier<ClusterLevel> level;
+    private final Issuer issuer;
+
+    public AttestationService(
+            AgreedStates agreed,
+            CryptoModule crypto,
+            ClusterKey clusterKey,
+            Supplier<ClusterLevel> level,
+            Issuer issuer) {
+        this.state = agreed.state(KIND);
+        this.audit = agreed.state(AuditTreeUpdater.KIND);
+        this.crypto = crypto;
+        this.signer = new AttestationSigner(crypto, clusterKey);
+        this.level = level;
+        this.issuer = issuer;
+    }
+
+    public static AgreedJournal<AttestationKeys, Replaced> journal(AgreedStates agreed, ClusterKey clusterKey) {
+        Sealer sealer = clusterKey.sealer(Purpose.ATTESTATION);
+        return new AgreedJournal<>(
+                agreed.state(KIND), KIND, keys -> AttestationSigner.reseal(keys, sealer), Replaced::new);
+    }
+
+    /** Blank below the feature's level. */
+    public AttestationKeys keys() throws UnavailableException {
+        return Feature.KEY_ATTESTATION.isIn(level.get()) ? state.read(TIMEOUT) : AttestationKeys.BLANK;
+    }
+
+    public Instant now() {
+        return issuer.time().instant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    public String cluster() {
+        return issuer.cluster();
+    }
+
+    /** A certificate request in PEM for the next key, which is generated unless one is waiting already. */
+    public String request(X500Principal subject) throws AttestationException, UnavailableException {
+        requireLevel();
+        Key fresh = signer.generate();
+        Key next = state.change(
+                TIMEOUT,
+                keys -> keys.pending()
+                        .map(waiting -> new AgreedState.Change<Replaced, Key>(List.of(), waiting))
+                        .orElseGet(() ->
+                                replace(new AttestationKeys(keys.active(), keys.chain(), Optional.of(fresh)), fresh)));
+        byte[] toBeSigned = CertificateWriter.request(
+                subject, next.publicKey().toByteArray(), StatementFormat.issuerExtensions(next.publicKey()));
+        return PemText.of("CERTIFICATE REQUEST", signer.sign(next, toBeSigned));
+    }
+
+    /** Returns the key that a chain certifies, if a statement under this chain would be valid. Changes nothing. */
+    public Key check(List<X509Certificate> chain) throws AttestationException, UnavailableException {
+        requireLevel();
+        AttestationKeys keys = state.read(TIMEOUT);
+        Octets certified = Octets.wrap(chain.getFirst().getPublicKey().getEncoded());
+        Key key = Stream.concat(keys.pending().stream(), keys.active().stream())
+                .filter(it -> it.publicKey().equals(certified))
+                .findFirst()
+                .orElseThrow(() -> new AttestationException(
+                        "the first certificate is not for the key of 'craton-admin attest csr'"));
+        if (chain.size() > StatementVerifier.MAX_CHAIN
+                || CertificatesPem.write(chain).length() > AttestationKeys.MAX_CHAIN_CHARS) {
+            throw new AttestationException("the chain must not exceed " + StatementVerifier.MAX_CHAIN
+                    + " certificates or " + AttestationKeys.MAX_CHAIN_CHARS + " characters");
+        }
+        for (int i = 0; i < chain.size(); i++) {
+            if (!StatementVerifier.isIssuedBy(chain.get(i), chain.get(Math.min(i + 1, chain.size() - 1)))) {
+                throw new AttestationException(
+                        "each certificate must be followed by that of its issuer, up to and including the root CA");
+            }
+        }
+        String trial = PemText.of("CERTIFICATE", issue(key, chain.getFirst(), key.publicKey(), "{}"));
+        StatementVerifier.verify(
+                CertificatesPem.read(trial + CertificatesPem.write(chain)), List.of(chain.getLast()), now());
+        return key;
+    }
+
+    /** Installs a chain. If it is for the waiting key, that key replaces the active one. */
+    public void certify(List<X509Certificate> chain) throws AttestationException, UnavailableException {
+        Octets certified = check(chain).publicKey();
+        String pem = CertificatesPem.write(chain);
+        // The key is looked up again, because it may have been sealed again or replaced meanwhile.
+        boolean isInstalled = state.change(TIMEOUT, keys -> {
+            if (keys.pending().filter(key -> key.publicKey().equals(certified)).isPresent()) {
+                return replace(new AttestationKeys(keys.pending(), pem, Optional.empty()), true);
+            }
+            return keys.active()
+                            .filter(key -> key.publicKey().equals(certified))
+                            .isPresent()
+                    ? replace(new AttestationKeys(keys.active(), pem, keys.pending()), true)
+                    : new AgreedState.Change<>(List.of(), false);
+        });
+        if (!isInstalled) {
+            throw new AttestationException("another operator has just replaced the attestation key");
+        }
+    }
+
+    /** Replaces both keys with a new one that certifies itself. */
+    public void selfSign(X500Principal subject) throws AttestationException, UnavailableException {
+        requireLevel();
+        Key key = signer.generate();
+        Instant now = now();
+        byte[] toBeSigned = new CertificateWriter(
+                        serial(),
+                        CertificateWriter.ECDSA_WITH_SHA256,
+                        subject,
+                        now.minus(StatementFormat.CLOCK_SKEW),
+                        now.plus(SELF_SIGNED_LIFETIME))
+                .toBeSigned(subject, key.publicKey().toByteArray(), StatementFormat.issuerExtensions(key.publicKey()));
+        String chain = PemText.of("CERTIFICATE", signer.sign(key, toBeSigned));
+        state.change(TIMEOUT, _ -> replace(new AttestationKeys(Optional.of(key), chain, Optional.empty()), true));
+    }
+
+    private static <A> AgreedState.Change<Replaced, A> replace(AttestationKeys keys, A answer) {
+        return new AgreedState.Change<>(List.of(new Replaced(keys)), answer);
+    }
+
+    /**
+     * Signs the digest of a document, and returns the statement in PEM.
+     *
+     * @param type a constant such as {@code ceremony-transcript}; never the input of an operator
+     */
+    public String signDocument(String type, byte[] document) throws AttestationException, UnavailableException {
+        ObjectNode claims = JsonNodeFactory.instance.objectNode();
+        claims.putObject("document").put("sha256", StatementFormat.digest(document));
+        return sign(type, Optional.empty(), claims).pem();
+    }
+
+    /**
+     * Signs a statement with the common claims and {@code more}.
+     *
+     * @param publicKey the key that the statement is about; without one, it contains the attestation key
+     */
+    public Statement sign(String type, Optional<Octets> publicKey, ObjectNode more)
+            throws AttestationException, UnavailableException {
+        requireLevel();
+        AttestationKeys keys = state.read(TIMEOUT);
+        Key key = keys.active()
+                .orElseThrow(
+                        () -> new AttestationException(
+                                "the cluster has no attestation key; a security officer sets it up with 'craton-admin attest certify'"));
+        List<X509Certificate> chain = CertificatesPem.read(keys.chain());
+        if (now().isAfter(expiry(chain))) {
+            throw new AttestationException(
+                    "the certificate of the attestation key has expired; renew it with 'craton-admin attest csr'");
+        }
+        ObjectNode claims = commonClaims(type).setAll(more);
+        byte[] statement = issue(key, chain.getFirst(), publicKey.orElse(key.publicKey()), claims.toString());
+        return new Statement(
+                PemText.of("CERTIFICATE", statement)
+                        + CertificatesPem.write(chain.subList(0, Math.max(1, chain.size() - 1))),
+                StatementFormat.digest(statement));
+    }
+
+    /** When the first certificate of a chain expires. */
+    public static Instant expiry(List<X509Certificate> chain) {
+        return chain.stream()
+                .map(it -> it.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private ObjectNode commonClaims(String type) throws AttestationException, UnavailableException {
+        ObjectNode claims = JsonNodeFactory.instance
+                .objectNode()
+                .put("format", StatementFormat.VERSION)
+                .put("type", type)
+                .put("time", now().toString());
+        claims.putObject("cluster")
+                .put("name", issuer.cluster())
+                .put("node", issuer.node())
+                .put("softwareVersion", issuer.version())
+                .put("keyPolicy", issuer.keyPolicy().get().name().toLowerCase(Locale.ROOT))
+                .put("approvedMode", crypto.isInApprovedMode());
+        return claims.put("auditCheckpoint", checkpoint().text());
+    }
+
+    /** The latest checkpoint, unless nodes are still signing it. */
+    private Checkpoint.Signed checkpoint() throws AttestationException, UnavailableException {
+        AuditTree tree = audit.read(TIMEOUT);
+        Checkpoint.Signed best = tree.checkpoint().signatures().size()
+                        >= tree.signed().signatures().size()
+                ? tree.checkpoint()
+                : tree.signed();
+        if (best.signatures().isEmpty()) {
+            throw new AttestationException("the audit log has no signed checkpoint yet; try again in a few seconds");
+        }
+        return best;
+    }
+
+    private byte[] issue(Key key, X509Certificate certificate, Octets publicKey, String claims)
+            throws AttestationException {
+        return signer.sign(key, StatementFormat.toBeSigned(certificate, serial(), now(), publicKey, claims));
+    }
+
+    private BigInteger serial() {
+        return CertificateWriter.serial(crypto::random);
+    }
+
+    private void requireLevel() throws AttestationException {
+        if (!Feature.KEY_ATTESTATION.isIn(level.get())) {
+            throw new AttestationException(
+                    "the cluster's feature level does not support attestation; run 'craton-admin cluster upgrade' first");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.craton.hsm.ops.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** A verified statement for people. */
+final class StatementText {
+    private final StringBuilder text = new StringBuilder();
+
+    private StatementText() {}
+
+    static String of(VerifiedStatement statement) {
+        JsonNode claims = statement.claims();
+        JsonNode cluster = claims.path("cluster");
+        StatementText lines = new StatementText();
+        lines.add(
+                "Statement",
+                claims.path("type").asText() + " of " + claims.path("time").asText());
+        lines.add("Signed by", statement.signer().getSubjectX500Principal().getName());
+        lines.add(
+                "Cluster",
+                cluster.path("name").asText() + ", node " + cluster.path("node").asText() + ", version "
+                        + cluster.path("softwareVersion").asText());
+        lines.add(
+                "Policy",
+                "key policy " + cluster.path("keyPolicy").asText() + ", approved mode "
+                        + (cluster.path("approvedMode").asBoolean() ? "on" : "off"));
+        lines.add("Nonce", claims.path("nonce").asText());
+        lines.add("Document", claims.at("/document/sha256").asText());
+        if (claims.has("key")) {
+            lines.add(
+                    "Token",
+                    claims.at("/token/label").asText() + ", serial "
+                            + claims.at("/token/serial").asText());
+            lines.key(claims.path("key"));
+        }
+        statement
+                .checkpoint()
+                .ifPresent(it -> lines.add(
+                        "Audit log",
+                        "checkpoint " + it.checkpoint().size() + " of "
+                                + it.checkpoint().origin()));
+        return lines.text.toString();
+    }
+
+    private void key(JsonNode key) {
+        add(
+                "Key",
+                key.path("label").asText() + " (" + key.path("algorithm").asText() + ", handle "
+                        + key.path("handle").asText() + ")");
+        add("Fingerprint", key.path("fingerprint").asText());
+        add("Origin", key.path("origin").asText());
+        add(
+                "Extractable",
+                key.path("extractable").asBoolean()
+                        ? "yes"
+                        : key.path("neverExtractable").asBoolean() ? "never" : "not now, but it may exist elsewhere");
+        add(
+                "Sensitive",
+                key.path("alwaysSensitive").asBoolean()
+                        ? "always"
+                        : key.path("sensitive").asBoolean() ? "now" : "no");
+        add(
+                "Usages",
+                ClusterText.joined(key.path("usages"))
+                        + (key.path("modifiable").asBoolean() ? " (can be changed)" : ""));
+        add("State", key.path("state").asText());
+        key.path("limits")
+                .forEach(limit -> add(
+                        "Limit",
+                        limit.path("operation").asText() + " "
+                                + limit.path("max").asText()
+                                + (limit.path("period").asText().equals("day") ? " a day" : " in total")
+                                + counts(limit)));
+        if (key.has("oneTimeKeys")) {
+            add("Limit", key.at("/oneTimeKeys/max").asText() + " one-time keys" + counts(key.path("oneTimeKeys")));
+        }
+        JsonNode created = key.path("created");
+        if (created.has("time")) {
+            JsonNode record = created.path("auditRecord");
+            add(
+                    "Created",
+                    created.path("time").asText() + " by " + created.path("by").asText()
+                            + (record.isObject()
+                                    ? ", audit record "
+                                            + record.path("sequence").asText() + " of "
+                                            + record.path("node").asText()
+                                    : ""));
+        }
+    }
+
+    private static String counts(JsonNode limit) {
+        return (limit.has("used") ? "; " + limit.path("used").asText() + " used" : "")
+                + (limit.path("reserved").asLong() > 0
+                        ? ", and up to " + limit.path("reserved").asText() + " more"
+                        : "")
+                + (limit.path("blocked").asBoolean() ? "; blocked after a restore, so the count may be too low" : "");
+    }
+
+    private void add(String name, String value) {
+        if (!value.isEmpty()) {
+            text.append("%-13s%s%n".formatted(name + ":", PlainText.of(value)));
+        }
+    }
+}
