@@ -9,6 +9,7 @@
  *   drop=N          closes the connection instead of answering request N, once
  *   retry=N         answers the first N requests with the retry flag
  *   denies=N        refuses request N because of a rule
+ *   inactive=N      reports a key that is not active in the first N signatures
  *   forget=N        forgets multi-part operations before request N
  *   garble=N        sends garbage instead of reply N
  *   new-identity=1  rejects the identity that a process presents, once
@@ -73,7 +74,7 @@ static struct parts operations[MAX_OPERATIONS];
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static FILE *notes;
 static atomic_uint requests;
-static unsigned silent, drop_at, retry, denies, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
+static unsigned silent, drop_at, retry, denies, inactive, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
 static unsigned holds, receipts, uncommitted, restarts;
 static atomic_uint presences;
 static unsigned parks, max_sessions;
@@ -804,6 +805,10 @@ static bool serve_frame(int fd, uint8_t *frame, uint32_t size, uint64_t *told) {
     }
     ch_writer_init(&x.body, NULL, 0, CH_MAX_FRAME_BYTES);
     uint16_t flags = wants_receipt ? issue_receipt(&x) : 0;
+    if (inactive != 0 && x.type == CH_TYPE_SIGN) {
+        inactive--;
+        flags |= CH_FLAG_INACTIVE_KEY;
+    }
     CK_RV rv = answer(&x);
     bool sent = reply(fd, &x, rv, rv == CKR_OK ? flags : 0);
     ch_writer_wipe(&x.body);
@@ -836,7 +841,7 @@ static void option(const char *text_of) {
         unsigned *value;
     } names[] = {
         {"silent=", &silent}, {"drop=", &drop_at}, {"retry=", &retry},
-        {"denies=", &denies}, {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
+        {"denies=", &denies}, {"inactive=", &inactive}, {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
         {"parks=", &parks}, {"sessions=", &max_sessions},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
         {"approved=", &approved}, {"absent=", &absent}, {"closes=", &closes},

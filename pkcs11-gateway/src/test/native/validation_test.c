@@ -140,7 +140,18 @@ static void tells_nothing_of_what_another_node_did(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void tells_nothing_after_the_use_of_an_inactive_key(void) {
+    start_node(0, "inactive=1");
+    CK_SESSION_HANDLE s = begin(1, NULL);
+    OK(sign(s));
+    CHECK(last(s) == NOTHING);
+    OK(sign(s));
+    CHECK(last(s) == USED(CKM_ECDSA, CKF_SIGN));
+    OK(p11->C_Finalize(NULL));
+}
+
 const struct test validation_tests[] = {
+    {"tells_nothing_after_the_use_of_an_inactive_key", tells_nothing_after_the_use_of_an_inactive_key},
     {"tells_of_the_last_operation", tells_of_the_last_operation},
     {"tells_nothing_after_an_operation_that_was_refused", tells_nothing_after_an_operation_that_was_refused},
     {"tells_of_messages", tells_of_messages},

@@ -6,6 +6,7 @@
  *   p11_loop MODULE TOKEN PIN_FILE generate PREFIX SECONDS  generates key pairs PREFIX-0, PREFIX-1, ...
  *   p11_loop MODULE TOKEN PIN_FILE list - 0                 lists the private keys: "key HANDLE LABEL"
  *   p11_loop MODULE TOKEN PIN_FILE destroy LABEL 0          destroys the private key LABEL
+ *   p11_loop MODULE TOKEN PIN_FILE starts|ends LABEL DATE   generates a key pair whose private key has this date
  *   p11_loop MODULE TOKEN PIN_FILE import LABEL 0           creates a secret key with LABEL as its value and ID
  *
  * SIGTERM ends a loop early and gracefully.
@@ -206,9 +207,16 @@ static void import(const char *label) {
     report(p11->C_CreateObject(session, template, sizeof template / sizeof *template, &key), start, key, label);
 }
 
+static void generate_dated(const char *label, CK_ATTRIBUTE_TYPE type, char *date) {
+    CK_OBJECT_HANDLE key;
+    CK_ATTRIBUTE attribute = {type, date, strlen(date)};
+    require(generate(label, &key), "C_GenerateKeyPair");
+    require(p11->C_SetAttributeValue(session, key, &attribute, 1), "C_SetAttributeValue");
+}
+
 int main(int argc, char **argv) {
     if (argc != 7) {
-        fprintf(stderr, "usage: p11_loop MODULE TOKEN PIN_FILE sign|verify|generate|list|destroy|import NAME SECONDS\n");
+        fprintf(stderr, "usage: p11_loop MODULE TOKEN PIN_FILE sign|verify|generate|starts|ends|list|destroy|import NAME SECONDS\n");
         return 2;
     }
     void *module = dlopen(argv[1], RTLD_NOW | RTLD_LOCAL);
@@ -229,6 +237,10 @@ int main(int argc, char **argv) {
         verify_loop(argv[5], seconds);
     } else if (strcmp(argv[4], "generate") == 0) {
         generate_loop(argv[5], seconds);
+    } else if (strcmp(argv[4], "starts") == 0) {
+        generate_dated(argv[5], CKA_START_DATE, argv[6]);
+    } else if (strcmp(argv[4], "ends") == 0) {
+        generate_dated(argv[5], CKA_END_DATE, argv[6]);
     } else if (strcmp(argv[4], "list") == 0) {
         list();
     } else if (strcmp(argv[4], "destroy") == 0) {

@@ -66,11 +66,18 @@ public final class KeyStateDecisions {
         if ((attributes.isEmpty() && needsDates) || (object.get().material().isEmpty() && hasHiddenObjects())) {
             return Decision.refused(Fault.USER_NOT_LOGGED_IN);
         }
+        return change(key, attributes, change, liftsMillis);
+    }
+
+    private Decision<TokenEvent> change(
+            ObjectHandle key, Optional<Attributes> attributes, StateChange change, long liftsMillis) {
         KeyState before = validity(states(), key, attributes).stateAt(change.atMillis());
         StateChange.Effect effect = before == KeyState.PRE_ACTIVE && change.to() == KeyState.ACTIVE
                 ? StateChange.Effect.EARLY_START
                 : StateChange.Effect.IMMEDIATE;
-        List<ObjectHandle> family = attributes.map(it -> family(key, it)).orElseGet(() -> changedWith(key));
+        List<ObjectHandle> family = attributes.map(it -> family(key, it)).orElseGet(() -> changedWith(key)).stream()
+                .filter(each -> change.to() != KeyState.ACTIVE || !isSuspendedAfter(each, liftsMillis))
+                .toList();
         KeyState after =
                 validity(states().with(family, change, effect), key, attributes).stateAt(change.atMillis());
         if ((before != change.to() && !before.mayBecome(change.to()))
@@ -98,6 +105,13 @@ public final class KeyStateDecisions {
 
     private boolean hasHiddenObjects() {
         return state.loginKey().isEmpty() && state.objects().values().stream().anyMatch(StoredObject::isPrivate);
+    }
+
+    private boolean isSuspendedAfter(ObjectHandle key, long millis) {
+        return states().of(key)
+                .last()
+                .filter(last -> last.to() == KeyState.SUSPENDED && last.atMillis() > millis)
+                .isPresent();
     }
 
     private boolean liftsAnotherSuspension(ObjectHandle key, StateChange change, long liftsMillis) {

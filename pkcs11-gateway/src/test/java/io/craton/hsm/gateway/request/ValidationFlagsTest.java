@@ -11,6 +11,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
@@ -25,6 +26,7 @@ import io.craton.hsm.gateway.WireTemplate;
 import io.craton.hsm.gateway.wire.Cka;
 import io.craton.hsm.gateway.wire.Ckf;
 import io.craton.hsm.gateway.wire.Reply;
+import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import java.time.LocalDate;
 import java.util.Map;
@@ -143,5 +145,17 @@ class ValidationFlagsTest {
                         .flag(Cka.OBJECT_VALIDATION_FLAGS, true)
                         .attributes()))
                 .isEqualTo(Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID));
+    }
+
+    @Test
+    void tellsTheLibraryThatACallUsedAKeyThatIsNotActive() {
+        RequestDispatcher gateway = new RequestDispatcher(hsm, new LongAdder(), new LongAdder());
+        Request request = new Request.ValidationFlags(0, 0);
+        Call call = new Call(CALL.application(), 2, 2, Long.MAX_VALUE, 0);
+        call.rules().noteState(KeyState.ACTIVE);
+        assertThat(gateway.answer(call, request).flags()).isZero();
+
+        call.rules().noteState(KeyState.SUSPENDED);
+        assertThat(gateway.answer(call, request).flags()).isEqualTo(ReplyHeader.INACTIVE_KEY);
     }
 }

@@ -234,6 +234,9 @@ class KeyStateGateTest {
         done(keys.change(key, KeyState.SUSPENDED));
 
         assertRefused(keys.change(key, KeyState.ACTIVE, keys.changedMillis(key) - 1), Fault.ACTION_PROHIBITED);
+        assertRefused(
+                keys.change(done(keys.copy(key, true, Attributes.NONE)), KeyState.ACTIVE), Fault.ACTION_PROHIBITED);
+        assertRefused(keys.mac(key), REFUSED);
     }
 
     @Test

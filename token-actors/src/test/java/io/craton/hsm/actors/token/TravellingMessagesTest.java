@@ -27,6 +27,10 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
@@ -101,6 +105,7 @@ class TravellingMessagesTest {
     private final ActorTestKit kit = ActorTestKit.create();
     private static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
     private static final UseCount USES = new UseCount(3, BY);
+    private static final StateChange SUSPENSION = new StateChange(KeyState.SUSPENDED, "test", BY);
 
     private final ActorRef<TokenReply> replyTo =
             kit.<TokenReply>createTestProbe().ref();
@@ -250,6 +255,9 @@ class TravellingMessagesTest {
                 new TokenMessage.ListDueRotations(replyTo),
                 new TokenMessage.ListInventory(OBJECT, 5, replyTo),
                 new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
+                new TokenMessage.ChangeKeyState(OBJECT, SUSPENSION, 7, replyTo),
+                new TokenMessage.ReadKeyState(OBJECT, replyTo),
+                new TokenMessage.LeaseKeyState(OBJECT, "n2", 4, replyTo),
                 new TokenMessage.ReadBusiest(20_000, 5, replyTo),
                 new TokenMessage.InspectToken(replyTo),
                 new TokenMessage.CreateToken(CAUSE, "00ff", "label", 12, BLOB, BLOB, replyTo),
@@ -292,6 +300,11 @@ class TravellingMessagesTest {
                         List.of(new DueRotation(VERSION, "web", Optional.of(RotationRefusal.NO_LOGIN))),
                         Optional.of(5L)),
                 new TokenReply.Inventory("demo", List.of(), OBJECT, true),
+                new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, 3, 4),
+                new TokenReply.KeyStateRead(new KeyStatus(
+                        true,
+                        new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty()),
+                        KeyValidity.UNRESTRICTED)),
                 new TokenReply.SealedAgain(3),
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,

@@ -152,7 +152,7 @@ final class KeyStateResource {
                                         .filter(from -> from.mayBecome(to))
                                         .map(KeyState::word)
                                         .collect(Collectors.joining(" or "))
-                                + ". This key is in another state, or its state has just changed.");
+                                + ". This key is in another state, or has changed meanwhile, or is a copy whose original must change.");
             case USER_NOT_LOGGED_IN ->
                 Problem.of(
                         ProblemKind.REFUSED,

@@ -26,6 +26,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -452,6 +453,18 @@ class AuditedHsmTest {
         assertThat(trail.entries)
                 .extracting(entry -> entry.act().approved())
                 .containsExactly(true, true, true, false, false);
+    }
+
+    @Test
+    void recordsTheStateOfAKeyThatIsNotActive() {
+        OperationSpec use = new OperationSpec(Mechanism.SHA256_RSA_PKCS, MechanismParameters.None.NONE, KEY);
+        Call call = new Call(APPLICATION, 6, 6, Long.MAX_VALUE, 0);
+        call.rules().noteState(KeyState.DEACTIVATED);
+
+        audited().ask(call, new HsmRequest.BeginOperation(SESSION, 1, Operation.VERIFY, use));
+
+        assertThat(trail.entries.getFirst().act().details()).contains(Act.detail("key_state", "deactivated"));
+        assertThat(trail.entries.getFirst().act().approved()).isFalse();
     }
 
     @Test
