@@ -18,6 +18,7 @@ final class ClusterText {
                 + System.lineSeparator()
                 + nodes(cluster)
                 + unreachableHint(cluster)
+                + sealedHint(cluster)
                 + System.lineSeparator()
                 + approvedOnly(cluster)
                 + backends(cluster);
@@ -72,6 +73,13 @@ final class ClusterText {
                 : PlainText.of("No response from " + names
                                 + ". Run \"craton-hsm status\" on the node's machine to find the cause.")
                         + System.lineSeparator();
+    }
+
+    private static String sealedHint(JsonNode cluster) {
+        return stream(cluster.path("nodes"))
+                        .anyMatch(node -> node.path("sealed").asBoolean())
+                ? "Sealed nodes start when you run \"craton-admin unseal\"." + System.lineSeparator()
+                : "";
     }
 
     static String state(JsonNode node) {

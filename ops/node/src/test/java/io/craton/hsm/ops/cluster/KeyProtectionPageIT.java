@@ -40,7 +40,7 @@ class KeyProtectionPageIT {
                     Duration.ofMinutes(6),
                     "bash",
                     "-ec",
-                    "cd '" + directory + "'\n" + script);
+                    "exec 2>&1; cd '" + directory + "'\n" + script);
 
             assertThat(output)
                     .contains(

@@ -54,7 +54,9 @@ class ProtectedClusterIT {
 
     static void awaitLevel(AdminProgram admin) {
         await().atMost(PATIENCE)
-                .until(() -> admin.json("cluster status").path("level").asInt() == BuildLevel.get());
+                .untilAsserted(() -> assertThat(
+                                admin.json("cluster status").path("level").asInt())
+                        .isEqualTo(BuildLevel.get()));
     }
 
     private String withShares() {
@@ -101,7 +103,7 @@ class ProtectedClusterIT {
 
         cluster.craton("kill", "n1");
         cluster.craton("start", "n1");
-        await().atMost(PATIENCE).until(() -> admin.run("cluster status").out().matches("(?s).*n1 +sealed.*"));
+        await().atMost(PATIENCE).until(() -> admin.run("status").out().matches("(?s).*n1 +sealed.*"));
         try (ApiClient api = ApiClient.demo(cluster.home(), "n3")) {
             await().atMost(PATIENCE)
                     .until(() -> api.get("/metrics").body().contains("craton_peer_sealed{id=\"n1\"} 1"));
