@@ -132,6 +132,18 @@ public enum AdminOperation {
             "Change how the nodes protect their cluster key files",
             Trait.APPROVAL,
             Trait.SECRET),
+    CEREMONY_CHECK(
+            "ceremony.check",
+            POST,
+            "/api/v1/ceremonies/check",
+            CHANGE_CLUSTER_KEY,
+            "Check that a key ceremony can be completed"),
+    CEREMONY_SIGN(
+            "ceremony.sign",
+            POST,
+            "/api/v1/ceremonies/transcript",
+            CHANGE_CLUSTER_KEY,
+            "Sign the transcript of the key ceremony whose shares are in use"),
     UNSEAL(
             "cluster-key.unseal",
             POST,

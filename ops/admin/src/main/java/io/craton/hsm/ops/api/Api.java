@@ -52,6 +52,7 @@ public final class Api {
                         new AlertResource(node, configuration.node().name()).routes(),
                         new ClusterKeyResource(node).routes(),
                         new KeyProtectionResource(node).routes(),
+                        new CeremonyResource(node).routes(),
                         List.<Route<?, ?>>of(
                                 UnsealResource.route(() -> node.keyProtection().map(KeyProtectionService::unsealing))),
                         new NodeResource(node, cluster).routes(),

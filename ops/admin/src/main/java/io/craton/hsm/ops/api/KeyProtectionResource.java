@@ -91,7 +91,7 @@ final class KeyProtectionResource {
     /** A request that has the fields which its method needs. */
     private record Checked(ProtectionMethod method, Optional<ShareSet> set) {}
 
-    private interface ServiceCall<R> {
+    interface ServiceCall<R> {
         RouteResult<R> ask(KeyProtectionService service) throws UnavailableException;
     }
 
@@ -101,18 +101,20 @@ final class KeyProtectionResource {
                         AdminOperation.CLUSTER_KEY_PROTECTION_SHOW,
                         Nothing.class,
                         Protection.class,
-                        _ -> ask(service -> RouteResult.of(view(service, service.agreed())))),
+                        _ -> ask(node, service -> RouteResult.of(view(service, service.agreed())))),
                 new Route<>(
                                 AdminOperation.CLUSTER_KEY_PROTECT,
                                 Switch.class,
                                 Protection.class,
                                 call -> checked(
-                                        call.request(), it -> ask(service -> protect(service, it, call.request()))))
+                                        call.request(),
+                                        it -> ask(node, service -> usable(service, it.method()))
+                                                .then(_ -> ask(node, service -> protect(service, it, call.request())))))
                         .describedBy(
                                 call -> checked(call.request(), it -> RouteResult.of(ChangeSummary.of(words(it))))));
     }
 
-    private <R> RouteResult<R> ask(ServiceCall<R> call) {
+    static <R> RouteResult<R> ask(NodeAccess node, ServiceCall<R> call) {
         Optional<KeyProtectionService> service = node.keyProtection();
         try {
             return service.isPresent() ? call.ask(service.get()) : ServingNode.unavailable();
@@ -175,18 +177,23 @@ final class KeyProtectionResource {
         };
     }
 
-    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, Switch request)
-            throws UnavailableException {
+    /** Refuses a method that the cluster or this node cannot use. */
+    static RouteResult<Route.Done> usable(KeyProtectionService service, ProtectionMethod method) {
         if (!service.isPossible()) {
             return RouteResult.refused(
                     ProblemKind.CONFLICT,
                     "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
         }
-        Optional<String> obstacle = service.obstacle(change.method());
+        Optional<String> obstacle = service.obstacle(method);
         if (obstacle.isPresent()) {
             return RouteResult.refused(
                     ProblemKind.CONFLICT, "This node cannot use the method: " + obstacle.get() + ".");
         }
+        return RouteResult.of(Route.Done.DONE);
+    }
+
+    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, Switch request)
+            throws UnavailableException {
         Pin passphrase = request.passphrase();
         Pin shares = request.shares();
         Optional<KeyLock> lock = Optional.empty();
@@ -248,7 +255,7 @@ final class KeyProtectionResource {
         return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, detail);
     }
 
-    private static Protection view(KeyProtectionService service, ProtectionState state) {
+    static Protection view(KeyProtectionService service, ProtectionState state) {
         KeyProtection wanted = state.wanted();
         Optional<ShareSet> set = wanted.shareSet();
         List<NodeProtection> nodes = service.members().stream()

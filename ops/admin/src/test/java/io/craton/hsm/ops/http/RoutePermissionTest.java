@@ -125,6 +125,8 @@ class RoutePermissionTest {
                 AdminOperation.LOG_SET_LEVEL,
                 AdminOperation.KEY_ATTEST,
                 AdminOperation.KEY_USAGE_STATEMENT,
+                AdminOperation.CEREMONY_CHECK,
+                AdminOperation.CEREMONY_SIGN,
                 AdminOperation.SELF_TEST_RUN);
         for (Route<?, ?> route : routes) {
             assertThat(route.operation().supportsApproval())

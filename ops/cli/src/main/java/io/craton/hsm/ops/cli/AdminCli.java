@@ -93,6 +93,7 @@ public final class AdminCli {
         commands.put("alerts", AlertsCommand.class);
         commands.put("unseal", UnsealCommand.class);
         commands.put("cluster", ClusterCommands.class);
+        commands.put("ceremony", CeremonyCommands.class);
         commands.put("node", NodeCommands.class);
         commands.put("token", TokenCommands.class);
         commands.put("key", KeyCommands.class);

@@ -138,10 +138,15 @@ final class AdminClient {
 
     /** Calls an operation without request fields once, and returns the response whatever its status. */
     ApiReply fetch(AdminOperation operation) throws CliException {
-        HttpMethod method = operation.method();
         try (RequestBody empty = new RequestBody()) {
-            return exchange(method.name(), operation.pathWith(), method.hasBody() ? empty : null);
+            return fetch(operation, empty);
         }
+    }
+
+    /** The same with request fields. The caller closes {@code body}. */
+    ApiReply fetch(AdminOperation operation, RequestBody body) throws CliException {
+        HttpMethod method = operation.method();
+        return exchange(method.name(), operation.pathWith(), method.hasBody() ? body : null);
     }
 
     private ApiReply exchange(String method, String path, @Nullable RequestBody body) throws CliException {

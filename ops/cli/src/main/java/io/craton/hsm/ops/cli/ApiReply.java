@@ -6,6 +6,7 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** A response of the administration API. */
 final class ApiReply {
@@ -28,6 +29,13 @@ final class ApiReply {
     /** Whether the response has this status and no body. */
     boolean isBare(int expected) {
         return status == expected && body.length == 0;
+    }
+
+    /** The ID of the approval request, if the change waits for one. */
+    Optional<String> pendingApproval() throws CliException {
+        return status == HttpURLConnection.HTTP_ACCEPTED
+                ? Optional.of(json().path("approval").asText())
+                : Optional.empty();
     }
 
     /** The text of a successful response. */

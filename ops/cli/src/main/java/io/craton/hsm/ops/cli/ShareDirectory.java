@@ -1,17 +1,20 @@
 package io.craton.hsm.ops.cli;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
-import java.nio.CharBuffer;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** A directory with a set of shares in plain text: {@code share-N.txt} for each, and their public description. */
 record ShareDirectory(Path path) {
@@ -72,19 +75,28 @@ record ShareDirectory(Path path) {
     /** Reads every share back from its file, so that the node checks them all before it uses them. */
     void addTo(RequestBody body) throws CliException {
         ShareSet set = set();
-        CharBuffer list = CharBuffer.allocate(set.count() * (Share.MAX_TEXT_BYTES + 1));
-        char[] joined = {};
+        List<Share> shares = new ArrayList<>();
         try {
             for (int number = 1; number <= set.count(); number++) {
-                char[] text = SecretSource.read(share(number).toString(), "share " + number, "--share-directory");
-                list.put(text).put(',');
-                Arrays.fill(text, '\0');
+                shares.add(read(share(number)));
             }
-            joined = Arrays.copyOf(list.array(), list.position() - 1);
-            body.put("shareSet", set.encoded().toHex()).secret("shares", joined);
+            NewShares.addTo(body, set, shares);
         } finally {
-            Arrays.fill(list.array(), '\0');
-            Arrays.fill(joined, '\0');
+            shares.forEach(Share::close);
+        }
+    }
+
+    private static Share read(Path file) throws CliException {
+        byte[] text = {};
+        try (InputStream in = Files.newInputStream(file)) {
+            text = in.readNBytes(Share.MAX_TEXT_BYTES + 1);
+            return Share.parse(text);
+        } catch (IOException e) {
+            throw new CliException(ExitCode.USAGE, "cannot read " + FileErrors.describe(e));
+        } catch (InvalidShareException e) {
+            throw new CliException(ExitCode.USAGE, file + ": " + e.getMessage());
+        } finally {
+            Arrays.fill(text, (byte) 0);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.keyring;
 
-import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.KeyDevice;
 import io.craton.hsm.ops.config.KeyProtectionSettings;
@@ -89,12 +88,12 @@ final class Pkcs11Device implements KeyDevice {
             if (caller.join(TIMEOUT)) {
                 return result.get(0, TimeUnit.SECONDS);
             }
-            var _ = result.thenAccept(Secrets::wipe);
+            var _ = result.thenAccept(Pkcs11Device::wipe);
             throw new IOException(settings.module() + " did not answer within " + TIMEOUT.toSeconds() + " s");
         } catch (ExecutionException | TimeoutException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(settings.module() + " failed", e);
         } catch (InterruptedException e) {
-            var _ = result.thenAccept(Secrets::wipe);
+            var _ = result.thenAccept(Pkcs11Device::wipe);
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + settings.module());
         }
@@ -131,11 +130,15 @@ final class Pkcs11Device implements KeyDevice {
                 }
                 rejectedPin = modified;
             } finally {
-                Secrets.wipe(pin);
+                wipe(pin);
             }
         }
         throw new IOException("token " + settings.token() + " rejected the PIN in " + settings.pinFile()
                 + "; it is not tried again until the file changes");
+    }
+
+    private static void wipe(byte[] secret) {
+        Arrays.fill(secret, (byte) 0);
     }
 
     /** The first line of the file. */
@@ -149,7 +152,7 @@ final class Pkcs11Device implements KeyDevice {
             }
             return Arrays.copyOf(content, length);
         } finally {
-            Secrets.wipe(content);
+            wipe(content);
         }
     }
 }

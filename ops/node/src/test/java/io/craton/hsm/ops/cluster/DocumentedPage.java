@@ -1,0 +1,39 @@
+package io.craton.hsm.ops.cluster;
+
+import io.craton.hsm.core.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Runs the commands of a page of the documentation. Blocks that are indented or name a language are left out. */
+final class DocumentedPage {
+    private static final Duration DEADLINE = Duration.ofMinutes(6);
+
+    private DocumentedPage() {}
+
+    /** Runs the page in {@code directory} with the cluster's token, and returns the output. */
+    static String run(String page, TestCluster cluster, Path directory) throws IOException {
+        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
+        String script = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```")
+                .matcher(Files.readString(Repository.resolve(page)))
+                .results()
+                .filter(block -> block.group(1).isEmpty())
+                .map(block -> block.group(2))
+                .collect(Collectors.joining())
+                .replace("$CRATON_TOKEN", cluster.token());
+        return cluster.run(
+                Map.of(
+                        "CRATON_HOME",
+                        cluster.home().toString(),
+                        "CRATON_ADMIN_CONFIG",
+                        directory.resolve("shell.conf").toString()),
+                DEADLINE,
+                "bash",
+                "-ec",
+                "cd '" + directory + "'\n" + script);
+    }
+}
