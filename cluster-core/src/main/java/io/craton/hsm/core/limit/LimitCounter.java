@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * open blocks, unless the block of a failed node was counted in full. Immutable.
  *
  * @param total never decreases
- * @param day the day of {@code today}, counted from the epoch in UTC; never decreases
+ * @param day the day of {@code today}, counted from the epoch in UTC; only an operator can move it back
  * @param isBlocked whether the true numbers are unknown because the token was restored
  * @param blocks the latest block of each holder, oldest first
  */

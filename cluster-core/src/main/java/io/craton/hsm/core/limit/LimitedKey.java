@@ -68,8 +68,12 @@ public record LimitedKey(
                     case LimitChange.SetLimits it -> {
                         long today = it.usedToday().orElse(counter.today());
                         long total = it.used().orElse(counter.total());
+                        // After all clocks were far ahead, the daily count would not begin again until that date.
+                        boolean isDayWrong = it.usedToday().isPresent() && counter.day() > day + 1;
                         yield changed.with(
-                                it.operation(), new LimitCounter(total, counter.day(), today, false, counter.blocks()));
+                                it.operation(),
+                                new LimitCounter(
+                                        total, isDayWrong ? day : counter.day(), today, false, counter.blocks()));
                     }
                     case LimitChange.RemoveLimits it ->
                         changed.limits.restrict(it.operation()) || !counter.isBlocked()

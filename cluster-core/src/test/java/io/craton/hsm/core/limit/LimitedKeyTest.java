@@ -70,6 +70,18 @@ class LimitedKeyTest {
     }
 
     @Test
+    void anOperatorCanCorrectADayFarInTheFuture() {
+        LimitedKey key =
+                key("sign=1/day").after(request("n1/a", 1, 0), DAY + 365).after(request("n1/a", 2, 1), DAY + 365);
+        assertThat(key.left(SIGN, DAY + 1)).isZero();
+
+        key = done(key.after(new LimitChange.SetLimits(SIGN, SAME, SAME, SAME, Optional.of(1L)), DAY));
+
+        assertThat(key.left(SIGN, DAY)).isZero();
+        assertThat(key.left(SIGN, DAY + 1)).isOne();
+    }
+
+    @Test
     void countsTheOldestBlockInFullWhenThereAreTooManyHolders() {
         LimitedKey key = key("sign=1000000");
         for (int node = 0; node < LimitCounter.MAX_HOLDERS; node++) {

@@ -78,6 +78,7 @@ class RefoundingTest {
         // The source is still a working node of the old cluster.
         RaftNode old = cluster.start(survivor);
         assertThat(writer.heldBy(old)).isEqualTo(50);
+        assertThat(old.epoch(G1)).isZero();
     }
 
     @Test
@@ -98,6 +99,7 @@ class RefoundingTest {
                     .toCompletableFuture()
                     .join();
             await().atMost(PATIENCE).until(() -> writer.isHeld(second));
+            assertThat(second.epoch(G1)).isOne();
         }
     }
 
@@ -112,6 +114,7 @@ class RefoundingTest {
         assertThat(Refounding.fromSnapshots(backup, next)).isEqualTo(copied);
         RaftNode node = leadsAlone(next);
         assertThat(writer.heldBy(node)).isEqualTo(30);
+        assertThat(node.epoch(G1)).isOne();
         TestWriter other = new TestWriter(cluster);
         other.goOnAt(node);
         other.write(5);

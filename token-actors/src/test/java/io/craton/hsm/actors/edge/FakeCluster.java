@@ -286,6 +286,20 @@ public final class FakeCluster implements AutoCloseable {
         nodes.values().forEach(node -> node.time().compare().join());
     }
 
+    /** Sets the time of all nodes. A node keeps its time if the others answer late, so this repeats the comparison. */
+    void moveAllClocks(Duration offset) {
+        await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).until(() -> {
+            clockOffset(offset, NODES);
+            return NODES.stream()
+                    .allMatch(node -> Duration.between(
+                                            Instant.now().plus(offset),
+                                            admin(node).time().instant())
+                                    .abs()
+                                    .toMinutes()
+                            == 0);
+        });
+    }
+
     /** A slot that no other test uses. */
     SlotId freshSlot() {
         return new SlotId(slots.getAndIncrement());

@@ -8,7 +8,6 @@ import static io.craton.hsm.actors.edge.StateFixture.with;
 import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
@@ -30,7 +29,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.Template;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,22 +65,8 @@ class KeyStateGateTest {
     @AfterEach
     void repair() {
         cluster.heal("n2");
-        moveAllClocks(Duration.ZERO);
+        cluster.moveAllClocks(Duration.ZERO);
         keys.app.close(keys.session);
-    }
-
-    /** A node keeps its time if the others answer late, so this repeats the comparison. */
-    private void moveAllClocks(Duration offset) {
-        await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).until(() -> {
-            cluster.clockOffset(offset, FakeCluster.NODES);
-            return FakeCluster.NODES.stream()
-                    .allMatch(node -> Duration.between(
-                                            Instant.now().plus(offset),
-                                            cluster.admin(node).time().instant())
-                                    .abs()
-                                    .toMinutes()
-                            == 0);
-        });
     }
 
     @ParameterizedTest
@@ -162,7 +146,7 @@ class KeyStateGateTest {
         }
 
         done(keys.change(suspended, KeyState.SUSPENDED));
-        moveAllClocks(YEAR);
+        cluster.moveAllClocks(YEAR);
 
         for (int i = 0; i < all.size(); i++) {
             assertThat(keys.ask(new HsmRequest.FinishOperation(keys.session, i + 1))

@@ -27,6 +27,8 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -259,6 +261,27 @@ final class UsageLimitTest {
                 replyTo -> new TokenMessage.ReserveUses(
                         new BlockRequest(key, LimitedOperation.SIGN, "gone/00", 2, 6, 0), replyTo));
         assertThat(signUntilExhausted(key)).isEqualTo(10);
+    }
+
+    @Test
+    void aNewDayBeginsByClusterTimeAndNotByTheClockOfTheLeader() {
+        Instant now = Instant.now();
+        Duration toNoon = Duration.between(now, now.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(36)));
+        try {
+            cluster.moveAllClocks(toNoon);
+            ObjectHandle key = key("sign=5,sign=3/day");
+            assertThat(signUntilExhausted(key)).isEqualTo(3);
+
+            cluster.clockOffset(
+                    toNoon.plusDays(365), List.of(cluster.consensus().leader()));
+            assertRefused(sign(key), Fault.KEY_EXHAUSTED);
+
+            cluster.moveAllClocks(toNoon.plusDays(1));
+            assertThat(signUntilExhausted(key)).isEqualTo(2);
+            assertText(key, AttributeType.VENDOR_USAGE_COUNTS, "sign=5,sign=2/day");
+        } finally {
+            cluster.moveAllClocks(Duration.ZERO);
+        }
     }
 
     @Test

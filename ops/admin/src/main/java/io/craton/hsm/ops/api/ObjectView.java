@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -53,7 +54,11 @@ public record ObjectView(
 
     static ObjectView whole(ObjectHandle object, Attributes attributes) {
         List<Attribute> all = new ArrayList<>();
-        attributes.forEach((type, value) -> all.add(new Attribute(word(type), text(value))));
+        attributes.forEach((type, value) -> all.add(new Attribute(
+                word(type),
+                type == AttributeType.VENDOR_USAGE_LIMITS
+                        ? KeyLimits.of(attributes).text()
+                        : text(value))));
         return of(object, attributes, all);
     }
 

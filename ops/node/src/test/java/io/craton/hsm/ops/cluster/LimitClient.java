@@ -1,8 +1,11 @@
 package io.craton.hsm.ops.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,6 +29,14 @@ record LimitClient(TestCluster cluster, Path directory) {
 
     List<String> run(String node, Object... arguments) throws IOException {
         return start(cluster.clientConfiguration(node), arguments).lines();
+    }
+
+    /** A cluster that has just started refuses limits until it has agreed on its level. */
+    void create(String label, String limits) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> run("n1", "create", label, limits));
     }
 
     /** Returns the number of signatures that it got. */

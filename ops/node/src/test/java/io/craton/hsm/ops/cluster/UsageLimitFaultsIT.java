@@ -31,10 +31,10 @@ class UsageLimitFaultsIT {
     void isExactWithoutFailuresAndLosesAtMostTheBlocksOfKilledLeaders() throws IOException {
         try (TestCluster cluster = TestCluster.up(3)) {
             LimitClient client = new LimitClient(cluster, directory);
-            client.run("n1", "create", "calm", "sign=5000");
+            client.create("calm", "sign=5000");
             assertThat(signatures(exhaust(client, "calm", directory))).isEqualTo(5_000);
 
-            client.run("n1", "create", "rough", "sign=" + LIMIT);
+            client.create("rough", "sign=" + LIMIT);
             Path go = directory.resolve("go");
             List<LoopClient> load = exhaust(client, "rough", go);
             for (int kill = 1; kill <= KILLS; kill++) {
@@ -56,13 +56,13 @@ class UsageLimitFaultsIT {
     }
 
     @Test
-    void aStoppedNodeReturnsItsBlockAndRecoveryAndRestoreBlockTheKey() throws IOException {
+    void aRestartKeepsTheCountAndRestoreAndRecoveryBlockTheKey() throws IOException {
         try (TestCluster cluster = TestCluster.up(1);
                 ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
             LimitClient client = new LimitClient(cluster, directory);
             AdminProgram admin = AdminProgram.demo(cluster, directory);
             String key = " fenced --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
-            client.run("n1", "create", "fenced", "sign=1000");
+            client.create("fenced", "sign=1000");
             assertThat(client.sign("n1", "fenced", 10)).isEqualTo(10);
             cluster.craton("down", "n1");
             cluster.craton("start", "n1");
@@ -76,9 +76,10 @@ class UsageLimitFaultsIT {
             cluster.craton("restore", "--config", DisasterIT.configuration(cluster, "n1"), backup.toString());
             cluster.craton("start", "n1");
             assertThat(client.sign("n1", "fenced", 1)).isZero();
-            assertThat(admin.run("key limit set --operation sign --total 2000" + key)
-                            .err())
-                    .contains("at least 10");
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(admin.run("key limit set --operation sign --total 2000" + key)
+                                    .err())
+                            .contains("at least 10"));
             admin.done("key limit set --operation sign --used 30 --yes" + key);
             assertThat(client.sign("n1", "fenced", 5)).isEqualTo(5);
 
@@ -87,7 +88,9 @@ class UsageLimitFaultsIT {
             cluster.craton("recover", "--config", DisasterIT.configuration(cluster, "n1"), "--accept-loss");
             cluster.craton("start", "n1");
             assertThat(client.sign("n1", "fenced", 1)).isZero();
-            assertThat(admin.done("key limit show" + key)).contains("blocked until you set the count");
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() ->
+                            assertThat(admin.done("key limit show" + key)).contains("blocked until you set the count"));
         }
     }
 

@@ -45,13 +45,13 @@ class UsageLimitsIT {
         assertThat(output).containsPattern("sign +day +500 +0 +0 +500 +ok").contains("Limit removed.");
 
         LimitClient client = new LimitClient(cluster, directory);
-        client.run("n1", "create", "counted", "sign=100");
+        client.create("counted", "sign=100");
         assertThat(client.sign("n2", "counted", 30) + client.sign("n3", "counted", 20))
                 .isEqualTo(50);
         assertThat(client.run("n1", "counts", "counted")).containsExactly("sign=50");
 
         // A key that is used up would raise an alert on the shared cluster. A limit of zero does not.
-        client.run("n1", "create", "forbidden", "sign=0");
+        client.create("forbidden", "sign=0");
         assertThat(client.run("n2", "sign", "forbidden", 1)).isEmpty();
     }
 }
