@@ -11,7 +11,7 @@
 !{int keepDays = schedule.path("keepDays").asInt();}
 @template.layout(frame = frame, lead = "Encrypted copies of the whole cluster. To restore one, you also need the cluster key.", actions = @`
   @if(frame.may(AdminOperation.BACKUP_EXPIRE) && report.path("total").asInt() > 1)
-    @template.ui.confirm(frame = frame, label = "Delete", about = "old backups", action = "/backups/expire", cli = "craton-admin backup expire --keep-count 10 --dry-run", loss = "Backups that neither value keeps are deleted permanently. The newest intact backup is always kept.", content = @`
+    @template.ui.confirm(frame = frame, label = "Delete old", about = "backups", action = "/backups/expire", cli = "craton-admin backup expire --keep-count 10 --dry-run", loss = "Backups that neither value keeps are deleted permanently. The newest intact backup is always kept.", content = @`
       <div class="fields">
         @template.ui.field(label = "Backups to keep", name = "keepCount", type = "number", value = String.valueOf(keepCount == 0 ? 10 : keepCount), required = true)
         @template.ui.field(label = "Days to keep", name = "keepDays", type = "number", value = String.valueOf(keepDays), required = true)

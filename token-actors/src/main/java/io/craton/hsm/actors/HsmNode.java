@@ -5,6 +5,7 @@ import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.actors.admin.ClusterAdmin;
 import io.craton.hsm.actors.admin.NodeFacts;
 import io.craton.hsm.actors.admin.OperationUse;
+import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.Edge;
 import io.craton.hsm.actors.edge.ResealingService;
@@ -34,6 +35,7 @@ import java.util.stream.IntStream;
 
 /** Wires up one node's actors: the guardians of the token groups, the edge, and the {@link HsmService}. Thread-safe. */
 public final class HsmNode implements AutoCloseable {
+    private final Consensus consensus;
     private final Shards<TokenMessage> shards;
     private final CryptoDispatcher dispatcher;
     private final EndedSessions endedSessions;
@@ -43,6 +45,7 @@ public final class HsmNode implements AutoCloseable {
     private final Supplier<ClusterLevel> level;
 
     private HsmNode(
+            Consensus consensus,
             Shards<TokenMessage> shards,
             CryptoDispatcher dispatcher,
             EndedSessions endedSessions,
@@ -50,6 +53,7 @@ public final class HsmNode implements AutoCloseable {
             ClusterClock time,
             GuardedHsm service,
             Supplier<ClusterLevel> level) {
+        this.consensus = consensus;
         this.shards = shards;
         this.level = level;
         this.dispatcher = dispatcher;
@@ -117,7 +121,14 @@ public final class HsmNode implements AutoCloseable {
                 level,
                 isOperational);
         return new HsmNode(
-                shards, dispatcher, endedSessions, edge, time, new GuardedHsm(edge.service(), system, level), level);
+                consensus,
+                shards,
+                dispatcher,
+                endedSessions,
+                edge,
+                time,
+                new GuardedHsm(edge.service(), system, level),
+                level);
     }
 
     /** The token group a slot belongs to. */
@@ -140,6 +151,11 @@ public final class HsmNode implements AutoCloseable {
 
     public ClusterClock time() {
         return time;
+    }
+
+    /** Reads and writes whole tokens, for their backups. */
+    public WholeTokens wholeTokens() {
+        return new WholeTokens(new TokenClient(consensus, shards.router()), consensus);
     }
 
     public HsmService service() {

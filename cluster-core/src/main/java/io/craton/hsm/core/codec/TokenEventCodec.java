@@ -119,6 +119,7 @@ public final class TokenEventCodec {
                         .setCause(write(it.cause()))
                         .setObject(it.object().value()));
             case TokenEvent.ObjectsAttributed it -> proto.setObjectsAttributed(UsageRecords.write(it));
+            case TokenEvent.Restoring it -> proto.setRestoring(RestoreRecords.write(it));
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
             case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
             case TokenEvent.SealedAgain it -> proto.setSealedAgain(proto(it));
@@ -231,6 +232,7 @@ public final class TokenEventCodec {
             case APPLICATION_EVICTED -> event(proto.getApplicationEvicted());
             case SESSION_EVICTED -> event(proto.getSessionEvicted());
             case OBJECTS_ATTRIBUTED -> UsageRecords.read(proto.getObjectsAttributed());
+            case RESTORING -> RestoreRecords.read(proto.getRestoring());
             case KEY_STATES_CHANGED -> KeyStateRecords.read(proto.getKeyStatesChanged());
             case USES_REPORTED -> UsageRecords.read(proto.getUsesReported());
             case SEALED_AGAIN -> event(proto.getSealedAgain());

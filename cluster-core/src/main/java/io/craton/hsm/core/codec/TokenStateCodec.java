@@ -87,7 +87,7 @@ public final class TokenStateCodec {
         return proto;
     }
 
-    private static IdentityProto write(Identity identity) {
+    static IdentityProto write(Identity identity) {
         IdentityProto.Builder proto = IdentityProto.newBuilder()
                 .setLabel(identity.label())
                 .setSerial(identity.serial())
@@ -191,7 +191,7 @@ public final class TokenStateCodec {
         return new EncryptionLedger(used, floor);
     }
 
-    private static Identity identity(IdentityProto proto) {
+    static Identity identity(IdentityProto proto) {
         Check.known(proto);
         return new Identity(
                 Check.text(proto.getLabel(), 0, TokenLimits.MAX_LABEL_BYTES, "token label"),

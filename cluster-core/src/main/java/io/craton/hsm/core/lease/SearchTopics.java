@@ -67,7 +67,7 @@ public final class SearchTopics {
             TokenState after,
             Function<StoredObject, Optional<Attributes>> attributes) {
         return switch (event) {
-            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _ -> Set.of(EVERYTHING);
+            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ -> Set.of(EVERYTHING);
             case TokenEvent.ObjectsCreated it -> ofObjects(it.objects(), attributes);
             case TokenEvent.KeyRotated it ->
                 ofObjects(

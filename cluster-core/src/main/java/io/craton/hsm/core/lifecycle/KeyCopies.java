@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Links a copy to the token keys that it descends from, so that a copy made in advance does not escape a change of
@@ -31,6 +32,21 @@ public final class KeyCopies {
             originals.add(new ObjectHandle(rest.getLong()));
         }
         return List.copyOf(originals);
+    }
+
+    /** The attributes with other handles for the originals. An original without a new handle is dropped. */
+    public static Attributes renumbered(Attributes key, Function<ObjectHandle, Optional<ObjectHandle>> number) {
+        List<ObjectHandle> originals = originals(key).stream()
+                .limit(MAX_ORIGINALS)
+                .flatMap(original -> number.apply(original).stream())
+                .toList();
+        ByteBuffer handles = ByteBuffer.allocate(originals.size() * Long.BYTES);
+        originals.forEach(original -> handles.putLong(original.value()));
+        return originals.isEmpty()
+                ? key.toBuilder().remove(AttributeType.VENDOR_COPY_OF).build()
+                : key.toBuilder()
+                        .put(AttributeType.VENDOR_COPY_OF, Octets.wrap(handles.array()))
+                        .build();
     }
 
     /** The attributes to store for a copy of the token key {@code source}. Refused: ACTION_PROHIBITED. */

@@ -104,6 +104,23 @@ public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
         return next.used.size() > maxKeys ? next.withoutTheLeastUsed() : next;
     }
 
+    /** A ledger in which no count is below that in this one or in {@code other}. */
+    EncryptionLedger atLeast(EncryptionLedger other) {
+        EncryptionLedger next = this;
+        if (other.floor > floor) {
+            List<Octets> covered = used.keySet().stream()
+                    .filter(key -> usedBy(key) <= other.floor)
+                    .toList();
+            next = new EncryptionLedger(used.minusAll(covered), other.floor);
+        }
+        for (var key : other.used.entrySet()) {
+            if (key.getValue() > next.usedBy(key.getKey())) {
+                next = next.with(key.getKey(), key.getValue(), TokenLimits.MAX_COUNTED_KEYS);
+            }
+        }
+        return next;
+    }
+
     private EncryptionLedger withoutTheLeastUsed() {
         long highest = used.values().stream()
                 .sorted()

@@ -122,6 +122,13 @@ public sealed interface TokenEvent {
     /** Usage limits or their counters have changed. Requires level 5. */
     record LimitsChanged(LimitEvent change) implements TokenEvent {}
 
+    /**
+     * An operator restores a token backup, which requires level 5.
+     *
+     * @param by the operator's request, the same in all steps
+     */
+    record Restoring(RequestId by, RestoreStep step) implements TokenEvent {}
+
     record ObjectChanged(Cause cause, StoredObject object) implements TokenEvent {}
 
     /**

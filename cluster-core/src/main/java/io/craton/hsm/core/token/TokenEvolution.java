@@ -82,6 +82,7 @@ final class TokenEvolution {
                         .restamped();
             case TokenEvent.ObjectsAttributed it ->
                 state.withUsage(state.usage().withCreated(it.objects(), it.by()));
+            case TokenEvent.Restoring it -> TokenRestore.evolve(state, it);
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.UsesReported it ->
                 state.withUsage(state.usage().with(it.report(), state.objects()::containsKey));

@@ -29,10 +29,12 @@ import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.RecordedResult;
+import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.core.usage.KeyUser;
@@ -92,6 +94,16 @@ final class Samples {
             new TokenEvent.PinUnlocked(Role.SECURITY_OFFICER, CAUSE.request()),
             new TokenEvent.TokenConfigured("täst", 12, CAUSE.request()),
             new TokenEvent.TokenBlanked(CAUSE.request()),
+            new TokenEvent.Restoring(CAUSE.request(), new RestoreStep.Begin(3)),
+            new TokenEvent.Restoring(
+                    CAUSE.request(),
+                    new RestoreStep.Add(new TokenPart(
+                            List.of(OBJECT), KeyLifecycles.EMPTY, TreePMap.empty(), EncryptionLedger.EMPTY))),
+            new TokenEvent.Restoring(
+                    CAUSE.request(),
+                    new RestoreStep.Finish(
+                            new TokenState.Identity("täst", "0011", PinRecord.fresh(WRAPPED), Optional.empty(), 8))),
+            new TokenEvent.Restoring(CAUSE.request(), new RestoreStep.Cancel()),
             new TokenEvent.KeyStatesChanged(
                     List.of(OBJECT.handle(), ObjectHandle.ofToken(1)),
                     new StateChange(KeyState.SUSPENDED, "prüfen", new UserAndTime(new KeyUser("alice", true), 1_000)),

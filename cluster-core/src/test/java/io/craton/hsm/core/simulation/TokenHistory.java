@@ -77,6 +77,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.LoginSpent _,
                     TokenEvent.EncryptionsReserved _,
                     TokenEvent.KeyStatesChanged _,
+                    TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
                     TokenEvent.ObjectsAttributed _,
                     TokenEvent.UsesReported _,

@@ -4,7 +4,7 @@ import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.MinorityPolicy;
-import io.craton.hsm.actors.token.TokenActor;
+import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -12,8 +12,6 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.token.StoredObject;
-import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.Collections;
@@ -84,16 +82,10 @@ final class ReplicaObjects implements AutoCloseable {
     }
 
     private NavigableMap<ObjectHandle, EdgeObject> read(SlotId slot) {
-        TokenState state = TokenState.blank(slot);
-        for (Object persisted :
-                consensus.history(TokenActor.persistenceId(consensus, slot, HsmNode.groupOf(slot, consensus)))) {
-            state = persisted instanceof TokenState snapshot
-                    ? snapshot
-                    : TokenMachine.evolve(state, (TokenEvent) persisted);
-        }
+        TokenState state = WholeTokens.inReplica(consensus, slot);
         NavigableMap<ObjectHandle, EdgeObject> shown = new TreeMap<>();
         for (StoredObject stored : state.objects().values()) {
-            if (!stored.isPrivate()) {
+            if (!stored.isPrivate() && state.identity().isPresent()) {
                 EdgeObject object = new EdgeObject(
                         slot,
                         stored.uid(),

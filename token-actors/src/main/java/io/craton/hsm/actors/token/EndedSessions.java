@@ -101,6 +101,7 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.ObjectDestroyed _,
                     TokenEvent.EncryptionsReserved _,
                     TokenEvent.KeyStatesChanged _,
+                    TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
                     TokenEvent.ObjectsAttributed _,
                     TokenEvent.UsesReported _,

@@ -161,8 +161,7 @@ final class ObjectVault implements AutoCloseable {
                 case TokenEvent.ObjectChanged it -> reopen(it.object().handle(), state);
                 case TokenEvent.KeyRotated it -> it.objects().forEach(object -> reopen(object.handle(), state));
                 case TokenEvent.ObjectDestroyed it -> forget(it.object());
-                case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _ ->
-                    List.copyOf(opened.keySet()).forEach(this::forget);
+                case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ -> forgetAll();
                 case TokenEvent.PinTryCounted _,
                         TokenEvent.PinTryFailed _,
                         TokenEvent.PinProved _,
@@ -191,6 +190,13 @@ final class ObjectVault implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** The next search opens every object again. */
+    private void forgetAll() {
+        List.copyOf(opened.keySet()).forEach(this::forget);
+        publicIndexed = false;
+        privateIndexed = false;
     }
 
     /** An object that cannot be opened now, or was destroyed in the same write, is only removed from the cache. */

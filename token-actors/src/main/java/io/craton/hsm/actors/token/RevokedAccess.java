@@ -62,7 +62,8 @@ final class RevokedAccess {
         fromStamp = fromStamp < 0 ? before.stamp() : fromStamp;
         toStamp = after.stamp();
         switch (event) {
-            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _ -> fromStamp = Revocation.NO_STAMP;
+            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ ->
+                fromStamp = Revocation.NO_STAMP;
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());
             case TokenEvent.KeyStatesChanged it -> objects.addAll(it.keys());

@@ -18,7 +18,7 @@ public final class SealContext {
     }
 
     /** The context of a token's data key while somebody is logged in. */
-    static byte[] ofLoginKey(SlotId slot) {
+    public static byte[] ofLoginKey(SlotId slot) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(slot.value()).array();
     }
 

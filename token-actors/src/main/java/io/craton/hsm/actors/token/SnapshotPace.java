@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.UsageReport;
@@ -27,6 +28,7 @@ final class SnapshotPace {
     boolean isDue(TokenState state, TokenEvent event, long sequenceNumber) {
         int size = state.objects().size() + state.encryptions().used().size();
         boolean isDue = event instanceof TokenEvent.SealedAgain it && it.isEmpty()
+                || event instanceof TokenEvent.Restoring(var _, RestoreStep.Finish _)
                 || sequenceNumber % Math.max(EVENTS, size / OBJECTS_PER_EVENT) == 0
                 || reportedEntries >= Math.max(REPORTED_ENTRIES, size);
         if (isDue) {

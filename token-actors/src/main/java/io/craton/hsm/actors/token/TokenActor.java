@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.Consensus;
+import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.crypto.PinScheduler;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
@@ -222,6 +223,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             case TokenMessage.ChangePin it -> pins.changePin(state, it);
             case TokenMessage.ChangeAttributes it ->
                 enqueue(now -> reader.changed(now, it), answering(true, it.replyTo()));
+            case TokenMessage.RestoreToken it ->
+                enqueue(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
             case TokenMessage.ChangeKeyState it -> changeKeyState(it);
             case TokenMessage.ReserveEncryptions it ->
                 enqueue(

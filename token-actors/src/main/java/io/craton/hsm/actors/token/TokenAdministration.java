@@ -93,7 +93,8 @@ final class TokenAdministration {
         this.reader = reader;
     }
 
-    TokenReply answer(TokenState state, TokenMessage.Administrative message) {
+    TokenReply answer(TokenState current, TokenMessage.Administrative message) {
+        TokenState state = shown(current);
         return switch (message) {
             case TokenMessage.DescribeToken _ -> new TokenReply.Described(describe(state));
             case TokenMessage.InspectToken _ -> new TokenReply.Inspected(inspect(state));
@@ -105,8 +106,14 @@ final class TokenAdministration {
         };
     }
 
-    TokenReply answer(TokenState state, TokenMessage.AboutKeys question) {
+    TokenReply answer(TokenState current, TokenMessage.AboutKeys question) {
+        TokenState state = shown(current);
         return KeyQuestions.answer(new TokenKeys(vault, state, time), question);
+    }
+
+    /** The objects of an unfinished restore must not be counted, listed or rotated. */
+    private static TokenState shown(TokenState state) {
+        return state.identity().isPresent() ? state : TokenState.blank(state.slot());
     }
 
     private TokenDetails inspect(TokenState state) {

@@ -68,6 +68,14 @@ public sealed interface TokenMessage extends ClusterMessage {
             Cause cause, SessionHandle session, ObjectHandle object, Attributes changes, ActorRef<TokenReply> replyTo)
             implements Asked {}
 
+    /**
+     * One step of the restore of a token backup, which requires level 5.
+     *
+     * @param event an encoded {@link io.craton.hsm.core.token.TokenEvent.Restoring}, with objects that are sealed for storage
+     * @param following see {@link io.craton.hsm.core.token.TokenRestore#decide}
+     */
+    record RestoreToken(Octets event, ObjectHandle following, ActorRef<TokenReply> replyTo) implements Asked {}
+
     /** A read-only request. */
     sealed interface Question extends Asked {}
 

@@ -338,8 +338,11 @@ public final class MessageRegistry {
             new Entry(860, KeyVersion.Stage.class),
             new Entry(861, RotationSchedule.class));
 
-    private static final MessageRegistry STANDARD =
-            new MessageRegistry(Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES, LIMITS, ROTATION)
+    /** 740 to 759: token backups. */
+    private static final List<Entry> BACKUPS = List.of(new Entry(740, TokenMessage.RestoreToken.class));
+
+    private static final MessageRegistry STANDARD = new MessageRegistry(
+            Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES, LIMITS, ROTATION, BACKUPS)
                     .flatMap(List::stream)
                     .toList());
 

@@ -13,6 +13,7 @@ import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.journal.MemoryLog;
 import io.craton.hsm.actors.journal.SealingSetup;
@@ -73,6 +74,7 @@ public final class InMemoryNode {
     private final AdminService admin;
     private final KeyUseCollector keyUses;
     private final RotationService rotation;
+    private final Internals internals;
     private final ApplicationId officer;
     private long sequence;
     private volatile Duration clockOffset = Duration.ZERO;
@@ -117,6 +119,7 @@ public final class InMemoryNode {
         };
         keyUses = node.keyUses();
         rotation = node.rotation();
+        internals = new Internals(node.wholeTokens(), crypto, key);
         admin = node.startAdmin(system, consensus.viewOf(NAME), new FakeFacts(NAME), Clock.systemUTC());
         consensus.lead(NAME);
         // The key policy is strict until the node has joined its own cluster.
@@ -230,6 +233,13 @@ public final class InMemoryNode {
 
     public RotationService rotation() {
         return rotation;
+    }
+
+    /** What token backups work with. */
+    public record Internals(WholeTokens tokens, CryptoModule crypto, ClusterKey key) {}
+
+    public Internals internals() {
+        return internals;
     }
 
     public KeyUseCollector keyUses() {

@@ -215,6 +215,7 @@ class TravellingMessagesTest {
                 new TokenMessage.FindGranted(
                         new TokenMessage.FindObjects(APPLICATION, SESSION, ATTRIBUTES, OBJECT, 100, replyTo),
                         List.of("slot=0 label=web allow=use")),
+                new TokenMessage.RestoreToken(Octets.wrap(new byte[] {1}), OBJECT, replyTo),
                 new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", replyTo),

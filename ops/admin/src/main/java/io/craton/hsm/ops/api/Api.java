@@ -4,6 +4,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.admin.TrafficHistory;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.api.Route.Text;
+import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import java.time.InstantSource;
@@ -43,6 +44,7 @@ public final class Api {
         String cluster = configuration.cluster().name();
         boolean openMetrics =
                 configuration.admin().map(NodeConfiguration.Admin::openMetrics).orElse(false);
+        TokenBackupFiles tokenFiles = new TokenBackupFiles(configuration.node().dataDirectory());
         ApprovalGate approvals = new ApprovalGate(configuration.approvals(), node, sessions);
         List<Route<?, ?>> routes = new ArrayList<>(Stream.of(
                         new HealthResource(node).routes(),
@@ -76,6 +78,12 @@ public final class Api {
                         new SlotResource(node).routes(),
                         new TokenResource(node).routes(),
                         new RecoveryResource(node).routes(),
+                        new TokenBackupResource(
+                                        node, tokenFiles, configuration.backup().allowsTokenBackups())
+                                .routes(),
+                        new TokenRestoreResource(
+                                        node, tokenFiles, configuration.pkcs11().minPinBytes())
+                                .routes(),
                         new RegistryResource(node).routes(),
                         new ApplicationResource(node).routes(),
                         new TokenSessionResource(node, sessions).routes(),

@@ -33,6 +33,10 @@ public record ApiCall<Q>(
         return value;
     }
 
+    ApiCall<Q> withDeadline(long newDeadlineNanos) {
+        return new ApiCall<>(requestId, source, chain, operator, parameters, request, newDeadlineNanos);
+    }
+
     /** The authenticated caller. Not available on open routes. */
     public Operator caller() {
         return operator.orElseThrow();

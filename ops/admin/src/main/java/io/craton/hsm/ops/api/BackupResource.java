@@ -195,7 +195,7 @@ final class BackupResource {
         boolean isDryRun = Boolean.TRUE.equals(call.request().dryRun());
         return retention(call.request())
                 .then(retention -> run(service -> {
-                    StoredBackups.Expiry expiry = service.backups().stored().expire(retention, Instant.now(), isDryRun);
+                    StoredBackups.Expiry expiry = service.backups().expire(retention, isDryRun);
                     int count = expiry.expired().size();
                     String words = (isDryRun ? "Would delete " : "Deleted ") + ChangeSummary.count(count, "backup")
                             + (isDryRun ? " and keep " : " and kept ") + expiry.kept() + "."

@@ -12,6 +12,7 @@ import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupScheduler;
+import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
@@ -40,6 +41,11 @@ public interface NodeAccess {
 
     /** The registry of applications. */
     default Optional<ApplicationService> applications() {
+        return Optional.empty();
+    }
+
+    /** The backups of single tokens; also empty until the cluster's feature level supports them. */
+    default Optional<TokenBackups> tokenBackups() {
         return Optional.empty();
     }
 

@@ -96,7 +96,7 @@ record RequestText(String shown, List<Pin> secrets) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (RecordComponent component : request.getClass().getRecordComponents()) {
             Object value = value(component, request);
-            if (value != null) {
+            if (value != null && !component.isAnnotationPresent(Route.Unrecorded.class)) {
                 fields.put(
                         component.getName(),
                         component.isAnnotationPresent(Route.Digested.class) ? CHECKSUM + digest(value) : value);

@@ -64,7 +64,12 @@ public record Route<Q extends Record, R>(
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Digested {}
 
-    /** Marks a response whose fields are written to the audit log. It must not contain secrets. */
+    /** Marks a field of a {@link ResultOnRecord} that is secret, and is left out of the audit log. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Unrecorded {}
+
+    /** Marks a response whose fields are written to the audit log. Secret fields must be {@link Unrecorded}. */
     public interface ResultOnRecord {}
 
     /** Marks a response that is secret or large. It is never kept for an idempotency key. */

@@ -50,6 +50,19 @@ final class SeparationOfDuties {
     /** For each operation, the others whose effect it can have. Their rules apply to it too. */
     private static final Map<AdminOperation, List<AdminOperation>> SAME_EFFECT = Map.ofEntries(
             Map.entry(AdminOperation.TOKEN_CREATE, List.of(AdminOperation.TOKEN_INIT)),
+            Map.entry(
+                    AdminOperation.TOKEN_BACKUP,
+                    List.of(
+                            AdminOperation.TOKEN_SESSION_OPEN,
+                            AdminOperation.KEY_EXPORT,
+                            AdminOperation.TRANSFER_EXPORT)),
+            Map.entry(
+                    AdminOperation.TOKEN_RESTORE,
+                    List.of(
+                            AdminOperation.TOKEN_CREATE,
+                            AdminOperation.TOKEN_INIT,
+                            AdminOperation.KEY_IMPORT,
+                            AdminOperation.KEY_GENERATE)),
             Map.entry(AdminOperation.TOKEN_INIT, List.of(AdminOperation.TOKEN_CREATE, AdminOperation.TOKEN_DESTROY)),
             Map.entry(
                     AdminOperation.TOKEN_FORCE_INIT, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_DESTROY)),
@@ -74,6 +87,10 @@ final class SeparationOfDuties {
             Map.entry(AdminOperation.TRANSFER_IMPORT, List.of(AdminOperation.KEY_IMPORT, AdminOperation.KEY_GENERATE)),
             Map.entry(AdminOperation.ATTESTATION_KEY_CERTIFY, List.of(AdminOperation.ATTESTATION_KEY_CSR)),
             Map.entry(AdminOperation.PROVIDER_REMOVE, List.of(AdminOperation.ROLE_REVOKE)));
+
+    /** No operator may do these alone. */
+    private static final Set<AdminOperation> ALWAYS_APPROVED =
+            EnumSet.of(AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_BACKUP);
 
     private SeparationOfDuties() {}
 
@@ -110,7 +127,7 @@ final class SeparationOfDuties {
     /** The number of approvals that every call of an operation needs, even if it has no rule of its own. */
     static int builtIn(OperatorSettings settings, AdminOperation operation) {
         int inherited = strictest(settings, SAME_EFFECT.getOrDefault(operation, List.of()));
-        return Math.max(operation == AdminOperation.TOKEN_FORCE_INIT ? 1 : 0, inherited);
+        return Math.max(ALWAYS_APPROVED.contains(operation) ? 1 : 0, inherited);
     }
 
     private static boolean isApprover(@Nullable String label) {

@@ -110,7 +110,7 @@ final class TokenResource {
                         checked.apply(call).then(token -> token.summary(_ -> words.apply(token, call.request()))));
     }
 
-    private static List<String> permitted(TokenWords token) {
+    static List<String> permitted(TokenWords token) {
         SlotGrants grants = token.token().grants();
         return Stream.concat(grants.named().stream(), grants.allSlots().stream())
                 .distinct()

@@ -11,12 +11,14 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -59,6 +61,12 @@ final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Optional<ApplicationService> applications() {
         return applications;
+    }
+
+    @Override
+    public Optional<TokenBackups> tokenBackups() {
+        InMemoryNode.Internals it = node.internals();
+        return Optional.of(new TokenBackups(it.tokens(), it.crypto(), it.key(), "test", "1", PinWrap.MIN_ITERATIONS));
     }
 
     @Override

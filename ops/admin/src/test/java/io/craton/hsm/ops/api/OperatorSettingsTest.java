@@ -262,7 +262,7 @@ class OperatorSettingsTest {
         assertThat(node.get(olga(), APPROVAL_RULE_LIST).path("rules"))
                 .filteredOn(rule -> rule.path("builtIn").asInt() > 0)
                 .extracting(rule -> rule.path("operation").asText())
-                .containsExactly("token.force-init");
+                .containsExactly("token.backup", "token.force-init");
     }
 
     @Test

@@ -122,6 +122,8 @@ class RoutePermissionTest {
                 AdminOperation.DIAGNOSTICS_COLLECT,
                 AdminOperation.BACKUP_DOWNLOAD,
                 AdminOperation.BACKUP_VERIFY,
+                AdminOperation.TOKEN_BACKUP_DOWNLOAD,
+                AdminOperation.TOKEN_BACKUP_UPLOAD,
                 AdminOperation.LOG_SET_LEVEL,
                 AdminOperation.KEY_ATTEST,
                 AdminOperation.KEY_USAGE_STATEMENT,

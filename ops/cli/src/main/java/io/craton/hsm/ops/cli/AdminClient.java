@@ -124,9 +124,19 @@ final class AdminClient {
 
     /** As {@link #get}, for one of many requests in a row: waits while the node limits their rate. */
     JsonNode getPatiently(String path) throws CliException {
+        return whileLimited(() -> get(path));
+    }
+
+    /** One request. */
+    interface Attempt {
+        JsonNode make() throws CliException;
+    }
+
+    /** Repeats a request that the node has refused because of its rate. */
+    static JsonNode whileLimited(Attempt attempt) throws CliException {
         for (int attempts = 1; ; attempts++) {
             try {
-                return get(path);
+                return attempt.make();
             } catch (CliException e) {
                 if (!e.hasKind("too-many-requests") || attempts == MAX_LIMITED_ATTEMPTS) {
                     throw e;

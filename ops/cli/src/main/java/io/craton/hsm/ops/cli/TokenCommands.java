@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** Slots and tokens. */
 @Command(
         name = "token",
-        description = "List, create, rename, initialise, unlock and delete tokens.",
+        description = "List, create, rename, initialise, unlock, back up and delete tokens.",
         subcommands = {
             TokenCommands.List.class,
             TokenCommands.Show.class,
@@ -21,6 +21,8 @@ import picocli.CommandLine.Option;
             TokenCommands.Init.class,
             TokenCommands.ForceInit.class,
             TokenCommands.Unlock.class,
+            TokenBackupCommands.Backup.class,
+            TokenBackupCommands.Restore.class,
             TokenCommands.Delete.class
         })
 final class TokenCommands {
@@ -44,7 +46,7 @@ final class TokenCommands {
     }
 
     /** Wipes {@code pin}. */
-    private static void add(RequestBody body, String field, char[] pin) {
+    static void add(RequestBody body, String field, char[] pin) {
         body.secret(field, pin);
         Arrays.fill(pin, '\0');
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.backup;
 
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.ops.files.PrivateFile;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -41,17 +41,18 @@ public final class BackupFile {
     static Map<String, String> digests(Path directory) throws IOException {
         Map<String, String> digests = new TreeMap<>();
         for (Path file : files(directory)) {
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file), sha256())) {
-                in.transferTo(OutputStream.nullOutputStream());
-                digests.put(
-                        directory.relativize(file).toString(),
-                        HexFormat.of()
-                                .formatHex(((DigestInputStream) in)
-                                        .getMessageDigest()
-                                        .digest()));
-            }
+            digests.put(directory.relativize(file).toString(), digest(file));
         }
         return digests;
+    }
+
+    /** SHA-256, in hexadecimal. */
+    static String digest(Path file) throws IOException {
+        MessageDigest digest = Sha256.newDigest();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     /** Writes the backup atomically and durably, with mode 0600. */
@@ -149,7 +150,7 @@ public final class BackupFile {
             for (Map.Entry<String, String> file : manifest.files().entrySet()) {
                 Path target = directory.resolve(file.getKey());
                 Files.createDirectories(target.resolveSibling(".").normalize());
-                MessageDigest digest = sha256();
+                MessageDigest digest = Sha256.newDigest();
                 try (InputStream in = zip.getInputStream(entry(zip, file.getKey()));
                         OutputStream out = new DigestOutputStream(Files.newOutputStream(target), digest)) {
                     in.transferTo(out);
@@ -190,14 +191,6 @@ public final class BackupFile {
     private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile).sorted().toList();
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 }

@@ -161,8 +161,7 @@ public final class BackupScheduler implements AutoCloseable {
         try {
             Retention retention = new Retention(settings.keepCount(), settings.keepAge());
             if (!retention.keepsAll()) {
-                backups.stored()
-                        .expire(retention, clock.instant(), false)
+                backups.expire(retention, false)
                         .expired()
                         .forEach(entry -> LOG.info("deleted the expired backup {}", entry.name()));
             }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,7 @@ public final class Backups {
     private final String cluster;
     private final String version;
     private final Supplier<ClusterLevel> level;
+    private final InstantSource clock;
     private final Consumer<Instant> made;
     private final Path directory;
     private final BackupStore store;
@@ -62,12 +64,14 @@ public final class Backups {
             ClusterKey key,
             String version,
             Supplier<ClusterLevel> level,
+            InstantSource clock,
             Consumer<Instant> made) {
         this.raft = raft;
         this.key = key;
         this.cluster = configuration.cluster().name();
         this.version = version;
         this.level = level;
+        this.clock = clock;
         this.made = made;
         this.directory = BackupSettings.localDirectory(configuration.node().dataDirectory());
         this.store = BackupStore.of(configuration.backup());
@@ -77,6 +81,11 @@ public final class Backups {
     /** The backups in the configured destination. */
     public StoredBackups stored() {
         return stored;
+    }
+
+    /** See {@link StoredBackups#expire}. */
+    public StoredBackups.Expiry expire(Retention retention, boolean isDryRun) throws BackupException {
+        return stored.expire(retention, clock.instant(), isDryRun);
     }
 
     /** The ID of the cluster key; empty while it is being replaced. */
@@ -103,7 +112,7 @@ public final class Backups {
         try {
             boolean isEncrypted = Feature.BACKUP_MANAGEMENT.isIn(level.get());
             BackupStore target = isLocal || !isEncrypted ? new DirectoryStore(directory) : store;
-            Backup backup = make(target, new BackupName(cluster, Instant.now(), isEncrypted));
+            Backup backup = make(target, new BackupName(cluster, clock.instant(), isEncrypted));
             if (target.equals(store) || !isEncrypted) {
                 made.accept(backup.name().created());
             }

@@ -64,11 +64,14 @@ record DirectoryStore(Path directory) implements BackupStore {
         }
     }
 
-    /** Does not follow links: whoever can write to the directory must not get other files of the node. */
     @Override
     public byte[] read(BackupName name, long offset) throws IOException {
-        try (FileChannel file = FileChannel.open(
-                directory.resolve(name.toString()), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+        return read(directory.resolve(name.toString()), offset);
+    }
+
+    /** Does not follow links: whoever can write to the directory must not get other files of the node. */
+    static byte[] read(Path path, long offset) throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
             return Channels.newInputStream(file.position(offset)).readNBytes(MAX_READ_BYTES);
         }
     }

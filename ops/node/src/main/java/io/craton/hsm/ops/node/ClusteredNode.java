@@ -35,6 +35,7 @@ import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupScheduler;
+import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
@@ -334,6 +335,12 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public Optional<BackupScheduler> backups() {
                 return Optional.of(backups);
+            }
+
+            @Override
+            public Optional<TokenBackups> tokenBackups() {
+                return Optional.ofNullable(serving)
+                        .flatMap(parts -> NodeBackups.ofTokens(configuration, foundation, parts));
             }
 
             @Override

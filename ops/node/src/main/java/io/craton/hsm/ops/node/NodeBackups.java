@@ -4,17 +4,32 @@ import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.Backups;
+import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.raft.GroupId;
-import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Connects the cluster backups to a running node. */
 final class NodeBackups {
     private NodeBackups() {}
+
+    /** Empty until the cluster level enables them. */
+    static Optional<TokenBackups> ofTokens(
+            NodeConfiguration configuration, NodeFoundation foundation, ServingParts parts) {
+        return Optional.of(new TokenBackups(
+                        parts.wholeTokens(),
+                        foundation.crypto(),
+                        foundation.clusterKey(),
+                        configuration.cluster().name(),
+                        ProgramVersion.number(),
+                        configuration.crypto().pinIterations()))
+                .filter(_ -> Feature.BACKUP_MANAGEMENT.isIn(foundation.level().get()));
+    }
 
     /** @param serving empty while the node rejoins the cluster */
     static BackupScheduler scheduler(
@@ -24,6 +39,9 @@ final class NodeBackups {
             GroupReports groups,
             AlertMonitor monitor) {
         Supplier<ClusterLevel> level = foundation.level()::get;
+        // A node with a wrong clock must not date a backup in the future, where it would always be the newest.
+        InstantSource clock =
+                () -> serving.get().map(parts -> parts.admin().time().instant()).orElseGet(Instant::now);
         return new BackupScheduler(
                 configuration.node().name(),
                 configuration.backup(),
@@ -33,11 +51,12 @@ final class NodeBackups {
                         foundation.clusterKey(),
                         ProgramVersion.number(),
                         level,
+                        clock,
                         monitor::backupMade),
                 () -> serving.get()
                         .filter(_ -> Feature.BACKUP_MANAGEMENT.isIn(level.get()))
                         .map(ServingParts::backupRuns),
                 () -> groups.led().contains(GroupId.META.toString()) && groups.ready(),
-                Clock.systemUTC());
+                clock);
     }
 }

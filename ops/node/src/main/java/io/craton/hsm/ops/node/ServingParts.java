@@ -9,6 +9,7 @@ import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.NodeFacts;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.admin.QuestionActor;
+import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
@@ -343,6 +344,10 @@ final class ServingParts implements AutoCloseable {
 
     RotationService rotation() {
         return node.rotation();
+    }
+
+    WholeTokens wholeTokens() {
+        return node.wholeTokens();
     }
 
     KeyUseCollector keyUses() {

@@ -1,0 +1,187 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyStates;
+import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.rotation.KeyVersion;
+import io.craton.hsm.core.rotation.RotationLedger;
+import io.craton.hsm.core.usage.KeyTotals;
+import io.craton.hsm.core.usage.UsageLedger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * Some objects of a token, with what the token records about them. A token backup consists of such parts, and a restore
+ * commits them one by one. Immutable.
+ *
+ * @param objects in ascending order of their handles
+ * @param lifecycles of these objects; the states may also be those of destroyed keys, which their copies still follow
+ * @param totals who created these objects, and their last uses
+ * @param encryptions some of the token's counts
+ */
+public record TokenPart(
+        List<StoredObject> objects,
+        KeyLifecycles lifecycles,
+        PSortedMap<ObjectHandle, KeyTotals> totals,
+        EncryptionLedger encryptions) {
+    /** With these limits, a part fits in one message between nodes. A single object may be larger. */
+    static final int MAX_OBJECTS = 128;
+
+    static final int MAX_BYTES = 256 * 1024;
+    static final int MAX_COUNTS = 4_096;
+
+    public TokenPart {
+        objects = List.copyOf(objects);
+    }
+
+    /** Splits a token without its sessions, PINs and daily statistics. There is at least one part. */
+    public static List<TokenPart> of(TokenState token, Predicate<StoredObject> included) {
+        List<TokenPart> parts = new ArrayList<>();
+        List<StoredObject> some = new ArrayList<>();
+        int bytes = 0;
+        for (StoredObject object :
+                token.objects().values().stream().filter(included).toList()) {
+            int size = object.attributes().length()
+                    + object.material().map(Octets::length).orElse(0);
+            if (some.size() == MAX_OBJECTS || (bytes + size > MAX_BYTES && !some.isEmpty())) {
+                parts.add(select(token, some, List.of()));
+                some.clear();
+                bytes = 0;
+            }
+            some.add(object);
+            bytes += size;
+        }
+        parts.add(select(token, some, List.of()));
+        token.lifecycles().states().destroyed().stream()
+                .gather(Gatherers.windowFixed(MAX_OBJECTS))
+                .forEach(keys -> parts.add(select(token, List.of(), keys)));
+        token.encryptions().used().entrySet().stream()
+                .gather(Gatherers.windowFixed(MAX_COUNTS))
+                .forEach(counts -> parts.add(new TokenPart(
+                        List.of(),
+                        KeyLifecycles.EMPTY,
+                        TreePMap.empty(),
+                        new EncryptionLedger(
+                                TreePMap.from(counts.stream()
+                                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))),
+                                token.encryptions().floor()))));
+        return parts;
+    }
+
+    private static TokenPart select(TokenState token, List<StoredObject> objects, List<ObjectHandle> destroyed) {
+        List<ObjectHandle> keys = Stream.concat(objects.stream().map(StoredObject::handle), destroyed.stream())
+                .toList();
+        KeyLifecycles all = token.lifecycles();
+        return new TokenPart(
+                objects,
+                new KeyLifecycles(
+                        new KeyStates(only(keys, all.states().records()), TreePSet.from(destroyed)),
+                        new LimitLedger(only(keys, all.limits().keys()), 0),
+                        new RotationLedger(only(keys, all.rotations().versions()))),
+                only(keys, token.usage().totals()),
+                new EncryptionLedger(TreePMap.empty(), token.encryptions().floor()));
+    }
+
+    private static <V> PSortedMap<ObjectHandle, V> only(List<ObjectHandle> keys, Map<ObjectHandle, V> all) {
+        return TreePMap.from(keys.stream().filter(all::containsKey).collect(Collectors.toMap(key -> key, all::get)));
+    }
+
+    /** Every handle in this part outside of attributes, with repetitions. Some are those of destroyed objects. */
+    public Stream<ObjectHandle> handles() {
+        Stream.Builder<ObjectHandle> found = Stream.builder();
+        var _ = renumbered(handle -> {
+            found.add(handle);
+            return handle;
+        });
+        return found.build();
+    }
+
+    /** @param number must keep the order of handles */
+    public TokenPart renumbered(UnaryOperator<ObjectHandle> number) {
+        KeyStates states = lifecycles.states();
+        return new TokenPart(
+                objects.stream()
+                        .map(it -> new StoredObject(
+                                number.apply(it.handle()), it.uid(), it.isPrivate(), it.attributes(), it.material()))
+                        .toList(),
+                new KeyLifecycles(
+                        new KeyStates(
+                                renumbered(states.records(), number),
+                                TreePSet.from(
+                                        states.destroyed().stream().map(number).toList())),
+                        new LimitLedger(renumbered(lifecycles.limits().keys(), number), 0),
+                        RotationLedger.EMPTY.with(lifecycles.rotations().versions().values().stream()
+                                .map(version -> renumbered(version, number))
+                                .toList())),
+                renumbered(totals, number),
+                encryptions);
+    }
+
+    private static <V> PSortedMap<ObjectHandle, V> renumbered(
+            Map<ObjectHandle, V> values, UnaryOperator<ObjectHandle> number) {
+        return TreePMap.from(values.entrySet().stream()
+                .collect(Collectors.toMap(entry -> number.apply(entry.getKey()), Map.Entry::getValue)));
+    }
+
+    private static KeyVersion renumbered(KeyVersion it, UnaryOperator<ObjectHandle> number) {
+        return new KeyVersion(
+                number.apply(it.key()),
+                number.apply(it.series()),
+                it.number(),
+                it.stage(),
+                it.sinceMillis(),
+                it.schedule());
+    }
+
+    /** The same objects in another sealed form. */
+    public TokenPart withObjects(UnaryOperator<StoredObject> resealed) {
+        return new TokenPart(objects.stream().map(resealed).toList(), lifecycles, totals, encryptions);
+    }
+
+    /**
+     * The token with this part added. Adding it again changes nothing. Limited operations are blocked, because their
+     * uses since the backup are unknown, and no count of encryptions decreases.
+     */
+    public TokenState addedTo(TokenState token) {
+        PSortedMap<ObjectHandle, StoredObject> all = token.objects();
+        for (StoredObject object : objects) {
+            all = all.plus(object.handle(), object);
+        }
+        KeyLifecycles known = token.lifecycles();
+        UsageLedger usage = token.usage();
+        return token.withObjects(all, token.objectCounter())
+                .withEncryptions(token.encryptions().atLeast(encryptions))
+                .withUsage(new UsageLedger(
+                        usage.totals().plusAll(totals),
+                        usage.histories(),
+                        usage.users(),
+                        usage.reporters(),
+                        usage.sweptDay()))
+                .withLifecycles(new KeyLifecycles(
+                        new KeyStates(
+                                known.states()
+                                        .records()
+                                        .plusAll(lifecycles.states().records()),
+                                known.states()
+                                        .destroyed()
+                                        .plusAll(lifecycles.states().destroyed())),
+                        new LimitLedger(
+                                known.limits()
+                                        .keys()
+                                        .plusAll(lifecycles.limits().restored().keys()),
+                                known.limits().epoch()),
+                        known.rotations()
+                                .with(List.copyOf(
+                                        lifecycles.rotations().versions().values()))));
+    }
+}

@@ -1,0 +1,126 @@
+package io.craton.hsm.ops.backup;
+
+import io.craton.hsm.actors.token.SealContext;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.codec.AttributesCodec;
+import io.craton.hsm.core.codec.Check;
+import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyType;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.crypto.seal.Sealer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Converts the objects of one token between their stored form and their form in a backup, where attributes are plain
+ * and key material is sealed under the file key. Key material is never outside secret memory in between.
+ *
+ * @param privateObjects seals with the data key of the token
+ * @param publicObjects seals with the cluster key
+ */
+record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects, Sealer file) {
+    /** A restored key was outside the cluster, and the file may be forged. It is marked like an unwrapped key. */
+    private static final List<AttributeType> ORIGIN =
+            List.of(AttributeType.LOCAL, AttributeType.ALWAYS_SENSITIVE, AttributeType.NEVER_EXTRACTABLE);
+
+    /** These are added to attributes when they are read, and must not be stored. */
+    private static final List<AttributeType> OVERLAID = List.of(
+            AttributeType.VENDOR_KEY_STATE, AttributeType.VENDOR_DEACTIVATION_TIME, AttributeType.VENDOR_USAGE_LIMITS);
+
+    /** A second copy of a stateful private key would reuse its one-time keys. */
+    static boolean isStateful(Attributes object) {
+        return object.objectClass().equals(Optional.of(ObjectClass.PRIVATE_KEY))
+                && object.keyType().filter(KeyType::isStateful).isPresent();
+    }
+
+    Attributes attributes(StoredObject stored) {
+        return AttributesCodec.decode(
+                stored.isPrivate()
+                        ? privateObjects
+                                .open(stored.attributes(), SealContext.of(slot, stored.uid(), false))
+                                .orElseThrow(() -> new IllegalStateException("a stored object fails authentication"))
+                        : stored.attributes().toByteArray());
+    }
+
+    /** @param number the handle in the backup; empty for a destroyed key of which nothing is recorded */
+    StoredObject toBackup(StoredObject stored, Function<ObjectHandle, Optional<ObjectHandle>> number) {
+        Attributes attributes = KeyCopies.renumbered(attributes(stored), number);
+        return new StoredObject(
+                stored.handle(),
+                stored.uid(),
+                stored.isPrivate(),
+                Octets.wrap(AttributesCodec.encode(attributes)),
+                stored.material().map(blob -> {
+                    try (Secret material = keeper(stored)
+                            .openSecret(blob, SealContext.of(slot, stored.uid(), true))
+                            .orElseThrow(() -> new IllegalStateException("a stored object fails authentication"))) {
+                        return file.seal(material, stored.uid().toByteArray());
+                    }
+                }));
+    }
+
+    /**
+     * @param isApprovedMode whether this node may mark keys as approved, as it does when it imports them
+     * @throws CorruptRecordException if no token could have stored the object
+     */
+    StoredObject fromBackup(StoredObject saved, UnaryOperator<ObjectHandle> number, boolean isApprovedMode) {
+        Attributes attributes = KeyCopies.renumbered(checked(saved), handle -> Optional.of(number.apply(handle)));
+        Attributes.Builder restored = attributes.toBuilder();
+        ORIGIN.stream().filter(attributes::has).forEach(type -> restored.put(type, false));
+        OVERLAID.forEach(restored::remove);
+        if (attributes.has(AttributeType.KEY_GEN_MECHANISM)) {
+            restored.put(AttributeType.KEY_GEN_MECHANISM, AttributeValue.NO_MECHANISM);
+        }
+        if (!isApprovedMode) {
+            restored.remove(AttributeType.VENDOR_FIPS_APPROVED);
+        }
+        byte[] encoded = AttributesCodec.encode(restored.build());
+        return new StoredObject(
+                saved.handle(),
+                saved.uid(),
+                saved.isPrivate(),
+                saved.isPrivate()
+                        ? privateObjects.seal(encoded, SealContext.of(slot, saved.uid(), false))
+                        : Octets.wrap(encoded),
+                saved.material().map(blob -> {
+                    try (Secret material = file.openSecret(blob, saved.uid().toByteArray())
+                            .orElseThrow(() -> new CorruptRecordException("key material fails authentication"))) {
+                        return keeper(saved).seal(material, SealContext.of(slot, saved.uid(), true));
+                    }
+                }));
+    }
+
+    private static Attributes checked(StoredObject saved) {
+        Attributes attributes = AttributesCodec.decode(saved.attributes().toByteArray());
+        ObjectClass objectClass =
+                attributes.objectClass().orElseThrow(() -> new CorruptRecordException("an object without a class"));
+        Octets uniqueId = Octets.wrap(saved.uid().toHex().getBytes(StandardCharsets.US_ASCII));
+        Check.that(!isStateful(attributes), "a stateful private key");
+        Check.that(
+                attributes.flag(AttributeType.TOKEN)
+                        && attributes.flag(AttributeType.PRIVATE) == saved.isPrivate()
+                        && attributes
+                                .bytes(AttributeType.UNIQUE_ID)
+                                .orElse(uniqueId)
+                                .equals(uniqueId)
+                        && (attributes.keyType().isPresent() || !objectClass.isKey())
+                        && saved.material().isPresent() == objectClass.holdsKeyMaterial(),
+                "an inconsistent object");
+        return attributes;
+    }
+
+    private Sealer keeper(StoredObject object) {
+        return object.isPrivate() ? privateObjects : publicObjects;
+    }
+}

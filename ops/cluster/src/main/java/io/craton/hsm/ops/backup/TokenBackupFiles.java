@@ -1,0 +1,144 @@
+package io.craton.hsm.ops.backup;
+
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.ops.config.BackupSettings;
+import io.craton.hsm.ops.files.Directories;
+import io.craton.hsm.ops.files.PrivateFile;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Token backups on their way between this node and an operator. A file is named by its SHA-256 digest, so an approval
+ * covers exactly one content, and only the operator who created or uploaded it can use it. Thread-safe.
+ */
+public final class TokenBackupFiles {
+    /** Files are deleted after this time, when the directory is next written to. */
+    static final Duration LIFETIME = Duration.ofHours(1);
+
+    /** A new file displaces the oldest one. */
+    static final int MAX_FILES = 8;
+
+    static final long MAX_BYTES = 1L << 30;
+
+    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
+
+    private final Path directory;
+
+    public TokenBackupFiles(Path dataDirectory) {
+        this.directory = BackupSettings.localDirectory(dataDirectory).resolve("tokens");
+    }
+
+    /** Saves a new backup, and returns its digest. */
+    public synchronized String create(String operator, PrivateFile.Content content) throws BackupException {
+        try {
+            makeRoom();
+            Path draft = directory.resolve("draft");
+            PrivateFile.replace(draft, content);
+            if (Files.size(draft) > MAX_BYTES) {
+                Files.delete(draft);
+                throw tooLarge();
+            }
+            String digest = BackupFile.digest(draft);
+            Directories.move(draft, file(operator, digest));
+            return digest;
+        } catch (IOException e) {
+            throw BackupException.of("cannot write the backup", e);
+        }
+    }
+
+    /** Reads like {@link BackupStore#read}. */
+    public byte[] read(String operator, String digest, long offset) throws BackupException {
+        try {
+            return DirectoryStore.read(file(operator, digest), offset);
+        } catch (IOException e) {
+            throw BackupException.of("cannot read the backup", e);
+        }
+    }
+
+    /** Writes a part of an upload. Offset 0 starts the file again, and a part may be repeated. */
+    public synchronized void write(String operator, String digest, long offset, byte[] bytes) throws BackupException {
+        Path file = file(operator, digest);
+        if (offset + bytes.length > MAX_BYTES) {
+            throw tooLarge();
+        }
+        try {
+            if (offset == 0) {
+                Files.deleteIfExists(file);
+                makeRoom();
+                PrivateFile.replace(file, new byte[0]);
+            }
+            if (offset > Files.size(file)) {
+                throw new BackupException("the parts of a backup must be sent in order");
+            }
+            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+                out.seek(offset);
+                out.write(bytes);
+            }
+        } catch (IOException e) {
+            throw BackupException.of("cannot store the backup", e);
+        }
+    }
+
+    /** An upload that is deleted when it is closed. */
+    public record Taken(Path path) implements AutoCloseable {
+        @Override
+        public void close() {
+            // If this fails, the file expires like the others.
+            var _ = path.toFile().delete();
+        }
+    }
+
+    /** Takes a complete upload out of the operator's reach, so that it cannot change after its digest was checked. */
+    public synchronized Taken take(String operator, String digest) throws BackupException {
+        Path file = file(operator, digest);
+        try {
+            if (!BackupFile.digest(file).equals(digest)) {
+                throw new BackupException("the upload is incomplete, or does not have this digest");
+            }
+            Path taken = directory.resolve("restoring-" + System.nanoTime());
+            Files.move(file, taken);
+            return new Taken(Files.setLastModifiedTime(taken, FileTime.from(Instant.now())));
+        } catch (IOException e) {
+            throw BackupException.of("cannot read the uploaded backup", e);
+        }
+    }
+
+    private Path file(String operator, String digest) throws BackupException {
+        if (!DIGEST.matcher(digest).matches()) {
+            throw new BackupException("a token backup is named by its SHA-256 digest, in lower-case hexadecimal");
+        }
+        byte[] name = Sha256.newDigest().digest((digest + operator).getBytes(StandardCharsets.UTF_8));
+        return directory.resolve(HexFormat.of().formatHex(name));
+    }
+
+    private void makeRoom() throws IOException {
+        DirectoryStore.createPrivate(directory);
+        List<Path> newestFirst;
+        try (Stream<Path> files = Files.list(directory)) {
+            newestFirst = files.sorted(
+                            Comparator.comparingLong(file -> -file.toFile().lastModified()))
+                    .toList();
+        }
+        long limit = Instant.now().minus(LIFETIME).toEpochMilli();
+        for (int i = 0; i < newestFirst.size(); i++) {
+            if (i >= MAX_FILES - 1 || newestFirst.get(i).toFile().lastModified() < limit) {
+                Files.deleteIfExists(newestFirst.get(i));
+            }
+        }
+    }
+
+    private static BackupException tooLarge() {
+        return new BackupException("a token backup must not exceed " + (MAX_BYTES >> 20) + " MiB");
+    }
+}

@@ -1,0 +1,228 @@
+package io.craton.hsm.ops.backup;
+
+import io.craton.hsm.actors.admin.WholeTokens;
+import io.craton.hsm.actors.token.SealContext;
+import io.craton.hsm.actors.wire.WireLimits;
+import io.craton.hsm.core.codec.Check;
+import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.codec.RestoreRecords;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.PinRecord;
+import io.craton.hsm.core.token.RestoreStep;
+import io.craton.hsm.core.token.TokenPart;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.TokenState.Identity;
+import io.craton.hsm.core.token.WrappedSecret;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.DataKey;
+import io.craton.hsm.crypto.seal.PinWrap;
+import io.craton.hsm.crypto.seal.Purpose;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes the backup of one token, and restores it into an empty slot of any cluster. The backup contains no PIN and no
+ * key of the cluster or the token. Thread-safe; every method blocks.
+ *
+ * @param cluster the name of this cluster
+ * @param version the program version
+ * @param pinIterations for the PINs of a restored token
+ */
+public record TokenBackups(
+        WholeTokens tokens,
+        CryptoModule crypto,
+        ClusterKey clusterKey,
+        String cluster,
+        String version,
+        int pinIterations) {
+
+    /**
+     * Where a backup is restored. The caller keeps ownership of the PINs, and has checked them and the label.
+     *
+     * @param by the operator's request
+     */
+    public record Target(SlotId slot, RequestId by, String label, Secret soPin, Secret userPin) {}
+
+    /** @param token a state in which the user is logged in */
+    public TokenManifest write(TokenState token, TokenBackupKey key, OutputStream out) throws IOException {
+        try (DataKey dataKey = DataKey.of(clusterKey
+                .sealer(Purpose.LOGIN)
+                .openSecret(token.loginKey().orElseThrow(), SealContext.ofLoginKey(token.slot()))
+                .orElseThrow(() -> new IllegalStateException("the login key fails authentication")))) {
+            BackedUpObjects objects = objects(token.slot(), dataKey, key);
+            List<TokenPart> parts = TokenPart.of(token, it -> !BackedUpObjects.isStateful(objects.attributes(it)));
+            // Numbering without gaps keeps the counter of a slot from doubling with each restore.
+            Map<ObjectHandle, ObjectHandle> numbers = new HashMap<>();
+            parts.stream()
+                    .flatMap(TokenPart::handles)
+                    .sorted()
+                    .distinct()
+                    .forEachOrdered(handle -> numbers.put(handle, ObjectHandle.ofToken(numbers.size() + 1L)));
+            TokenManifest manifest = manifest(token, parts, numbers.size());
+            BackupEnvelope.Writer writer = new BackupEnvelope.Writer(out, key.header(), key.key());
+            writer.write(manifest.encode());
+            for (TokenPart part : parts) {
+                writer.write(RestoreRecords.encode(part.renumbered(
+                                handle -> Objects.requireNonNull(numbers.get(handle)))
+                        .withObjects(it -> objects.toBackup(it, handle -> Optional.ofNullable(numbers.get(handle))))));
+            }
+            writer.finish();
+            return manifest;
+        }
+    }
+
+    private TokenManifest manifest(TokenState token, List<TokenPart> parts, int handles) {
+        Identity identity = token.identity().orElseThrow();
+        int objects = parts.stream().mapToInt(part -> part.objects().size()).sum();
+        return new TokenManifest(
+                TokenManifest.FORMAT,
+                cluster,
+                version,
+                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                identity.label(),
+                identity.serial(),
+                identity.minPinBytes(),
+                objects,
+                token.objects().size() - objects,
+                handles);
+    }
+
+    /** Reads the whole backup as a restore would, and changes nothing. */
+    public TokenManifest verify(Path backup, TokenBackupKey key) throws BackupException {
+        try (DataKey unused = DataKey.generate(crypto)) {
+            return read(backup, key, objects(new SlotId(0), unused, key), 0, _ -> true);
+        }
+    }
+
+    /**
+     * Restores all objects or none.
+     *
+     * @param manifest the result of {@link #verify}
+     * @return ACTION_PROHIBITED if the slot is not empty, DEVICE_MEMORY if the backup exceeds the limits of a token
+     */
+    public Outcome<Outcome.Unit> restore(Path backup, TokenBackupKey key, TokenManifest manifest, Target target)
+            throws BackupException {
+        try (DataKey dataKey = DataKey.generate(crypto)) {
+            Identity identity = new Identity(
+                    target.label(),
+                    manifest.serial(),
+                    pin(dataKey, target.soPin()),
+                    Optional.of(pin(dataKey, target.userPin())),
+                    manifest.minPinLength());
+            Outcome<ObjectHandle> begun = tokens.begin(target.slot(), target.by(), manifest.handles());
+            if (!(begun instanceof Outcome.Done<ObjectHandle>(ObjectHandle following))) {
+                return begun.map(_ -> Outcome.Unit.UNIT);
+            }
+            Steps steps = new Steps(tokens, target, following);
+            boolean isFinished = false;
+            try {
+                long base = (following.value() >>> 1) - 1 - manifest.handles();
+                TokenManifest again = read(
+                        backup,
+                        key,
+                        objects(target.slot(), dataKey, key),
+                        base,
+                        part -> steps.commit(new RestoreStep.Add(part)));
+                if (!again.equals(manifest)) {
+                    throw BackupEnvelope.damaged();
+                }
+                isFinished = steps.last.isDone() && steps.commit(new RestoreStep.Finish(identity));
+                return steps.last;
+            } finally {
+                if (!isFinished) {
+                    var _ = tokens.commit(target.slot(), target.by(), following, new RestoreStep.Cancel());
+                }
+            }
+        }
+    }
+
+    private static final class Steps {
+        private final WholeTokens tokens;
+        private final Target target;
+        private final ObjectHandle following;
+        private Outcome<Outcome.Unit> last = Outcome.OK;
+
+        Steps(WholeTokens tokens, Target target, ObjectHandle following) {
+            this.tokens = tokens;
+            this.target = target;
+            this.following = following;
+        }
+
+        boolean commit(RestoreStep step) {
+            last = tokens.commit(target.slot(), target.by(), following, step).map(_ -> Outcome.Unit.UNIT);
+            return last.isDone();
+        }
+    }
+
+    private PinRecord pin(DataKey dataKey, Secret pin) {
+        PinWrap.WrappedKey wrapped = crypto.pass(() -> crypto.pinWrap().wrap(dataKey, pin, pinIterations));
+        return PinRecord.fresh(new WrappedSecret(wrapped.salt(), wrapped.iterations(), wrapped.blob()));
+    }
+
+    /**
+     * @param base the object counter of the slot before the restore
+     * @param next receives each part in its stored form; returns false to stop
+     */
+    private TokenManifest read(
+            Path backup, TokenBackupKey key, BackedUpObjects objects, long base, Predicate<TokenPart> next)
+            throws BackupException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(backup))) {
+            BackupEnvelope.Reader reader = new BackupEnvelope.Reader(in, BackupEnvelope.Header.read(in), key.key());
+            TokenManifest manifest = TokenManifest.decode(reader.next().orElseThrow(BackupEnvelope::damaged));
+            UnaryOperator<ObjectHandle> number = handle -> {
+                long counter = handle.value() >>> 1;
+                Check.that(
+                        !handle.isSessionObject() && counter >= 1 && counter <= manifest.handles(),
+                        "a handle out of range");
+                return ObjectHandle.ofToken(base + counter);
+            };
+            Set<ObjectHandle> seen = new HashSet<>();
+            for (Optional<byte[]> record = reader.next(); record.isPresent(); record = reader.next()) {
+                TokenPart part = RestoreRecords.decode(record.get())
+                        .renumbered(number)
+                        .withObjects(it -> objects.fromBackup(it, number, crypto.isInApprovedMode()));
+                part.objects().forEach(it -> Check.that(seen.add(it.handle()), "two objects with one handle"));
+                Check.that(
+                        RestoreRecords.encode(part).length < WireLimits.MAX_MESSAGE_BYTES - 1024,
+                        "a part is too large");
+                if (!next.test(part)) {
+                    return manifest;
+                }
+            }
+            Check.that(seen.size() == manifest.objects(), "missing objects");
+            return manifest;
+        } catch (CorruptRecordException | IllegalArgumentException e) {
+            throw new BackupException("the backup is invalid, or needs a newer version: " + e.getMessage());
+        } catch (IOException e) {
+            throw BackupException.of("cannot read the backup", e);
+        }
+    }
+
+    private BackedUpObjects objects(SlotId slot, DataKey dataKey, TokenBackupKey key) {
+        return new BackedUpObjects(
+                slot,
+                dataKey.sealer(),
+                clusterKey.sealer(Purpose.OBJECT),
+                key.key().sealer());
+    }
+}
