@@ -29,6 +29,15 @@ class LinearizabilityTest {
     }
 
     @Test
+    void rejectsASecondSignatureOfALeafOnlyIfItDiffers() {
+        ok(1, 2, Act.LEAF, 7);
+        ok(3, 4, Act.LEAF, 7);
+        assertThat(holds()).isTrue();
+        ok(1, 6, Act.LEAF, 8);
+        assertThat(holds()).isFalse();
+    }
+
+    @Test
     void rejectsAStaleRead() {
         ok(1, 2, Act.CREATE, 7);
         ok(3, 4, Act.SET, 8);

@@ -1,20 +1,15 @@
 package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.raft.storage.Founding;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests docs/concepts/stateful-signatures.md, and what happens to its key in a restart, a recovery and a restore. */
+/** Tests docs/concepts/stateful-signatures.md, and what happens to a key in a restart, a recovery and a restore. */
 @Tag("own-cluster")
 @Tag("long")
 class StatefulSignaturesIT {
@@ -37,7 +32,7 @@ class StatefulSignaturesIT {
         try (TestCluster cluster = TestCluster.up(1);
                 ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
             runPage(cluster);
-            assertThat(verifiedLeaf()).isZero();
+            List<String> before = leaves(sign(cluster));
             ApiClient.Reply made = api.post("/api/v1/backups", "{}");
             assertThat(made.status()).as(made.body()).isEqualTo(201);
             Path backup = Files.copy(Path.of(made.at("/file").asText()), directory.resolve("backup"));
@@ -45,14 +40,13 @@ class StatefulSignaturesIT {
 
             cluster.craton("kill", "n1");
             cluster.craton("start", "n1");
-            sign(cluster);
-            assertThat(verifiedLeaf()).isPositive();
+            assertThat(leaves(sign(cluster))).isNotEmpty().doesNotContainAnyElementsOf(before);
 
             cluster.craton("kill", "n1");
             DisasterIT.rename(cluster, "n1", "recovered");
             cluster.craton("recover", "--config", configuration, "--accept-loss");
             cluster.craton("start", "n1");
-            assertThatThrownBy(() -> sign(cluster)).hasMessageContaining(EXHAUSTED);
+            assertThat(sign(cluster)).allMatch(line -> line.endsWith(EXHAUSTED));
 
             cluster.craton("kill", "n1");
             Files.move(cluster.home().resolve("n1/data"), cluster.home().resolve("n1/lost"));
@@ -60,13 +54,12 @@ class StatefulSignaturesIT {
             DisasterIT.rename(cluster, "n1", "restored");
             cluster.craton("restore", "--config", configuration, backup.toString());
             cluster.craton("start", "n1");
-            assertThatThrownBy(() -> sign(cluster)).hasMessageContaining(EXHAUSTED);
+            assertThat(sign(cluster)).allMatch(line -> line.endsWith(EXHAUSTED));
         }
     }
 
     private void runPage(TestCluster cluster) throws IOException {
         Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
-        Files.writeString(directory.resolve("image.bin"), "firmware");
         String script = Pattern.compile("(?s)```\n(.*?)```")
                 .matcher(Files.readString(Repository.resolve("docs/concepts/stateful-signatures.md")))
                 .results()
@@ -85,22 +78,38 @@ class StatefulSignaturesIT {
         assertThat(output).contains("HSS H10/W4+H10/W4", "one-time keys");
     }
 
-    private void sign(TestCluster cluster) throws IOException {
-        ClientCommand.pkcs11Tool(cluster, "--sign", "--mechanism", "0x4033", "--id", "f1")
-                .and("--input-file", directory.resolve("image.bin"), "--output-file", directory.resolve("image.sig"))
-                .run();
+    /** The results of an application that signs with the key "hss" for two seconds, and generates it if necessary. */
+    private static List<String> sign(TestCluster cluster) {
+        return await().atMost(DEADLINE)
+                .pollInSameThread()
+                .until(
+                        () -> cluster.run(
+                                        Map.of(
+                                                "CRATON_HSM_CONFIG",
+                                                cluster.clientConfiguration("n1")
+                                                        .toString()),
+                                        DEADLINE,
+                                        cluster.compile("p11_chaos").toString(),
+                                        cluster.module().toString(),
+                                        cluster.token(),
+                                        cluster.pinFile().toString(),
+                                        "leaves",
+                                        "0",
+                                        "1",
+                                        "0",
+                                        "2")
+                                .lines()
+                                .filter(line -> line.contains(" leaf "))
+                                .toList(),
+                        lines -> !lines.isEmpty());
     }
 
-    /** The leaf of the lower tree in the latest signature, which the JDK verifies with the exported public key. */
-    private int verifiedLeaf() throws IOException, GeneralSecurityException {
-        String pem = Files.readString(directory.resolve("firmware.pub"));
-        byte[] info = Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""));
-        byte[] signature = Files.readAllBytes(directory.resolve("image.sig"));
-        Signature verifier = Signature.getInstance("HSS/LMS");
-        verifier.initVerify(KeyFactory.getInstance("HSS/LMS").generatePublic(new X509EncodedKeySpec(info)));
-        verifier.update(Files.readAllBytes(directory.resolve("image.bin")));
-        assertThat(verifier.verify(signature)).isTrue();
-        int lmsSignatureBytes = 2508;
-        return ByteBuffer.wrap(signature).getInt(signature.length - lmsSignatureBytes);
+    /** The labels of the lowest leaves that have signed. */
+    private static List<String> leaves(List<String> results) {
+        assertThat(results).allMatch(line -> line.endsWith(" ok"));
+        return results.stream()
+                .map(line -> line.split(" ")[3])
+                .filter(label -> label.matches("leaf-\\d+-3-\\d+"))
+                .toList();
     }
 }
