@@ -65,9 +65,12 @@ class ChaosIT {
             print(findings);
             assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
             assertThat(findings.observations().size() - findings.unanswered()).isGreaterThan(TIME.toSeconds() * 10);
-            assertThat(findings.observations())
-                    .as("signatures of the HSS key")
-                    .anyMatch(each -> each.act() == Act.LEAF && each.result() == Result.OK);
+            // In a short run, a single outage can take all the time after the key was generated.
+            if (TIME.toSeconds() >= 60) {
+                assertThat(findings.observations())
+                        .as("signatures of the HSS key")
+                        .anyMatch(each -> each.act() == Act.LEAF && each.result() == Result.OK);
+            }
             if (cluster.clients().receipts().restored() == 0) {
                 receiptsRestoreChanges(cluster, node -> cluster.network().isolate(node));
             }
