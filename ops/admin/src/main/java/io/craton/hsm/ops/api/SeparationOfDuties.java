@@ -84,6 +84,7 @@ final class SeparationOfDuties {
                             .toList()),
             Map.entry(AdminOperation.KEY_SELF_SIGN, List.of(AdminOperation.KEY_CSR, AdminOperation.KEY_IMPORT)),
             Map.entry(AdminOperation.TRANSFER_PREPARE, List.of(AdminOperation.KEY_GENERATE)),
+            Map.entry(AdminOperation.TRANSFER_EXPORT, List.of(AdminOperation.KEY_EXPORT)),
             Map.entry(AdminOperation.TRANSFER_IMPORT, List.of(AdminOperation.KEY_IMPORT, AdminOperation.KEY_GENERATE)),
             Map.entry(AdminOperation.ATTESTATION_KEY_CERTIFY, List.of(AdminOperation.ATTESTATION_KEY_CSR)),
             Map.entry(AdminOperation.PROVIDER_REMOVE, List.of(AdminOperation.ROLE_REVOKE)));

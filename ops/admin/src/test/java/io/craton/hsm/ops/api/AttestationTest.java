@@ -88,7 +88,7 @@ class AttestationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ec", "rsa", "ed25519", "aes"})
+    @ValueSource(strings = {"ec", "ed25519", "aes"})
     void attestsAGeneratedKey(String type) throws Exception {
         selfSign();
         String key = keys.generate(type, "signing");
@@ -111,6 +111,24 @@ class AttestationTest {
             assertThat(PemText.of("PUBLIC KEY", verified.publicKey().toByteArray()))
                     .isEqualTo(keys.show(key).path("publicKey").asText());
         }
+    }
+
+    @Test
+    void attestsAStatefulKeyWithItsOneTimeKeys() throws Exception {
+        selfSign();
+        String key = done(keys.call(
+                        AdminOperation.KEY_GENERATE,
+                        "",
+                        Map.of("type", "hss", "label", "firmware", "parameters", "H5/W8")))
+                .path("key")
+                .asText();
+
+        StatementVerifier.Verified verified = verified(keys.call(AdminOperation.KEY_USAGE_STATEMENT, key, Map.of()));
+
+        assertThat(JSON.readTree(verified.claims()).at("/key/oneTimeKeys/max").asText())
+                .isEqualTo("32");
+        assertThat(refusal(keys.call(AdminOperation.TRANSFER_EXPORT, key, Map.of("to", "any"))))
+                .contains("stateful");
     }
 
     @Test

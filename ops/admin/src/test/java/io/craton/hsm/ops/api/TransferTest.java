@@ -142,13 +142,9 @@ class TransferTest {
     void sendsOnlyToKeysThatTheSecurityOfficerTrusts() {
         String publicKey = transportKey.path("publicKey").asText();
         done(source.call(
-                AdminOperation.KEY_IMPORT,
+                AdminOperation.KEY_GENERATE,
                 "",
-                Map.of(
-                        "pem",
-                        source.show(source.generate("rsa", "mine"))
-                                .path("publicKey")
-                                .asText())));
+                Map.of("type", "rsa", "bits", 2_048, "label", "mine", "usage", "wrap")));
 
         assertThat(refusal(send(extractable(source, "aes"), "mine"))).contains("trusts no transport key");
         assertThat(refusal(trust(source, publicKey, "00".repeat(32), KeyFixture.SO_PIN)))

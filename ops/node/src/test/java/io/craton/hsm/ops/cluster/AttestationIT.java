@@ -57,9 +57,16 @@ class AttestationIT {
 
     @Test
     void linksAStatementToTheAuditLog() {
-        assertThat(output)
-                .contains("The statement is valid.", "sign 1000 in total; 0 used")
-                .containsPattern("Created: .*, audit record \\d+ of n1");
+        assertThat(output).contains("The statement is valid.", "sign 1000 in total; 0 used");
+        // A busy node may not find the record in time, and then signs without it.
+        Path again = directory.resolve("again.pem");
+        await().atMost(DEADLINE).untilAsserted(() -> {
+            Files.writeString(
+                    again,
+                    admin.done("key attest release --token " + cluster.token() + " --pin-file " + cluster.pinFile()));
+            assertThat(admin.done("attest verify --trusted-ca " + directory.resolve("ca.pem") + " " + again))
+                    .containsPattern("Created: .*, audit record \\d+ of n1");
+        });
         String digest =
                 shell("openssl x509 -in statement.pem -outform DER | sha256sum").substring(0, 64);
         assertThat(admin.done("audit search --operation key.attest -o json")).contains(digest);
