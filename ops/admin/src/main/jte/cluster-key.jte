@@ -40,5 +40,5 @@
     @endfor
   </tbody>
 </table>
-<p class="muted small">To change the protection, run <code>craton-admin cluster key protect</code>. Earlier copies of a key file stay valid until the cluster key is replaced.</p>
+<p class="muted small">To change the protection, see <code>craton-admin cluster key protect --help</code>. Earlier copies of a key file stay valid until the cluster key is replaced.</p>
 `)

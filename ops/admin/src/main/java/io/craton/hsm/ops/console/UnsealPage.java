@@ -62,13 +62,17 @@ public final class UnsealPage {
         return HttpsServer.start("console", settings, config -> {
             assets.addTo(config);
             page.addTo(config);
-            config.routes.error(404, UnsealPage::toForm);
-            config.routes.error(405, UnsealPage::toForm);
+            config.routes.addHttpHandler(HandlerType.GET, "*", UnsealPage::toForm);
+            config.routes.addHttpHandler(HandlerType.POST, "*", UnsealPage::toForm);
         });
     }
 
     private static void toForm(Context context) {
-        Response.redirect(context, PATH);
+        if (PageRequest.isPart(context)) {
+            Response.text(context, 503, "This node is sealed.");
+        } else {
+            Response.redirect(context, PATH);
+        }
     }
 
     void addTo(JavalinConfig config) {
