@@ -19,7 +19,9 @@
 @template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + details.path("token").asText() + ".", actions = @`
   <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
   @if(loggedIn)
-    @template.key-state(frame = frame, details = details, path = path, selection = selection)
+    @template.ui.menu(label = "Change state", about = "of " + KeyFormat.label(key), content = @`
+      @template.key-state(frame = frame, details = details, path = path, selection = selection)
+    `)
   @endif
   @if(loggedIn && List.of("key-pair", "private-key", "secret-key").contains(key.path("kind").asText()))
     <a class="button quiet" href="${path}/versions">Versions and rotation</a>
