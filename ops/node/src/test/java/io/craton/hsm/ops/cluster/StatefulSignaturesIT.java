@@ -3,16 +3,12 @@ package io.craton.hsm.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.core.Repository;
 import io.craton.hsm.raft.storage.Founding;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +27,8 @@ class StatefulSignaturesIT {
     void aKeySurvivesARestartButNeverSignsAfterARecoveryOrARestore() throws Exception {
         try (TestCluster cluster = TestCluster.up(1);
                 ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
-            runPage(cluster);
+            assertThat(DocumentedPage.run("docs/concepts/stateful-signatures.md", cluster, directory))
+                    .contains("HSS H10/W4+H10/W4", "one-time keys");
             List<String> before = leaves(sign(cluster));
             ApiClient.Reply made = api.post("/api/v1/backups", "{}");
             assertThat(made.status()).as(made.body()).isEqualTo(201);
@@ -56,26 +53,6 @@ class StatefulSignaturesIT {
             cluster.craton("start", "n1");
             assertThat(sign(cluster)).allMatch(line -> line.endsWith(EXHAUSTED));
         }
-    }
-
-    private void runPage(TestCluster cluster) throws IOException {
-        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
-        String script = Pattern.compile("(?s)```\n(.*?)```")
-                .matcher(Files.readString(Repository.resolve("docs/concepts/stateful-signatures.md")))
-                .results()
-                .map(block -> block.group(1))
-                .collect(Collectors.joining());
-        String output = cluster.run(
-                Map.of(
-                        "CRATON_HOME",
-                        cluster.home().toString(),
-                        "CRATON_ADMIN_CONFIG",
-                        directory.resolve("shell.conf").toString()),
-                DEADLINE,
-                "bash",
-                "-ec",
-                "cd '" + directory + "'\n" + script);
-        assertThat(output).contains("HSS H10/W4+H10/W4", "one-time keys");
     }
 
     /** The results of an application that signs with the key "hss" for two seconds, and generates it if necessary. */
