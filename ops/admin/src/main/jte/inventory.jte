@@ -2,6 +2,8 @@
 @import io.craton.hsm.ops.console.Frame
 @import io.craton.hsm.ops.console.Listing
 @import io.craton.hsm.ops.inventory.InventoryReport
+@import java.net.URLEncoder
+@import java.nio.charset.StandardCharsets
 @import java.util.List
 @param Frame frame
 @param InventoryReport report
@@ -57,7 +59,7 @@
 @for(JsonNode key : list.rows())
 !{String label = key.path("label").asText().isEmpty() ? "Key " + key.path("key").asText() : key.path("label").asText();}
 <tr>
-<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.path("slot").asText()}/keys/${key.path("key").asText()}">${label}</a>@else${label}@endif<span class="sub">Token ${key.path("token").asText()}</span></th>
+<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.path("slot").asText()}/keys?search=${URLEncoder.encode(key.path("label").asText(), StandardCharsets.UTF_8)}">${label}</a>@else${label}@endif<span class="sub">Token ${key.path("token").asText()}</span></th>
 <td data-label="Algorithm">${key.has("keyType") ? key.path("algorithm").asText() : "needs a login"}</td>
 <td data-label="State">${key.path("state").asText()}</td>
 <td data-label="Age in days" class="num">${key.path("ageDays").asText("unknown")}</td>

@@ -43,7 +43,7 @@
 @if(schedule.isMissingNode())
 <p class="muted">This key has no rotation schedule.</p>
 @else
-<p>A new version is ${schedule.path("staged").asBoolean() ? "staged" : "generated"} every ${schedule.path("every").asText()}, with an overlap of ${overlap}. The next one is due @template.ui.time(frame = frame, at = schedule.path("nextAt").asText())</p>
+<p>A new version is ${schedule.path("staged").asBoolean() ? "staged" : "generated"} every ${schedule.path("every").asText()}, with an overlap of ${overlap}. Next: @template.ui.time(frame = frame, at = schedule.path("nextAt").asText())</p>
 @endif
 @if(!staged.isMissingNode())
 <p>Version ${staged.path("version").asText()} is staged.@if(current.path("hasCertificate").asBoolean() && !staged.path("hasCertificate").asBoolean()) <a href="${keys}${staged.path("key").asText()}?view=certificates">Request and import its certificate</a>, then complete the rotation.@endif</p>

@@ -302,6 +302,49 @@ class RotationTest {
                 .isTrue();
     }
 
+    @Test
+    void doesNotLetARotationUndoASuspensionButReplacesACompromisedKey() {
+        String key = keys.generate("aes", "data");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "first", "0")));
+        changeState(AdminOperation.KEY_SUSPEND, key);
+        assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("suspended");
+
+        changeState(AdminOperation.KEY_COMPROMISE, key);
+        poll();
+        assertThat(column(key, "state")).containsExactly("compromised");
+        rotate(key, Map.of());
+
+        assertThat(column(key, "state")).containsExactly("compromised", "active");
+    }
+
+    @Test
+    void needsTheUserPinEvenForAKeyThatIsNotPrivate() {
+        String key = generate("open", Attributes.builder().put(AttributeType.PRIVATE, false));
+        keys.logOut();
+        String session = KeyFixture.done(keys.api.ask(
+                        keys.caller, AdminOperation.TOKEN_SESSION_OPEN, Map.of("slot", "0"), Map.of(), json("{}")))
+                .path("tokenSession")
+                .asText();
+
+        KeyFixture.refusal(keys.api.ask(
+                keys.caller,
+                AdminOperation.KEY_ROTATE,
+                Map.of(AdminOperation.TOKEN_SESSION, session, "key", key),
+                Map.of(),
+                json("{}")));
+
+        assertThat(column(key, "stage")).containsExactly("current");
+    }
+
+    private void changeState(AdminOperation operation, String key) {
+        KeyFixture.done(keys.api.ask(
+                keys.caller, operation, Map.of("slot", "0", "key", key), Map.of(), json("{\"reason\":\"test\"}")));
+    }
+
+    private static byte[] json(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
     private void poll() {
         await().atMost(Duration.ofMinutes(1)).until(() -> {
             rounds++;

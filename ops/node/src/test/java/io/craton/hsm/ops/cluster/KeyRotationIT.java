@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -25,9 +25,8 @@ class KeyRotationIT {
 
     /** Signs with the key that a URI finds by its label, and checks the signature against the new certificate. */
     private static final String OPENSSL = """
-            export PKCS11_MODULE_PATH="$MODULE"
             openssl dgst -sha256 -engine pkcs11 -keyform engine -out www.sig \\
-                -sign "pkcs11:token=$TOKEN;object=www;type=private?pin-value=$(cat "$CRATON_USER_PIN_FILE")" www.csr
+                -sign "pkcs11:token=$TOKEN;object=www;type=private?pin-value=$(cat "$PIN_FILE")" www.csr
             openssl x509 -in www.pem -pubkey -noout > www.pub
             openssl dgst -sha256 -verify www.pub -signature www.sig www.csr
             """;
@@ -38,24 +37,15 @@ class KeyRotationIT {
     @Test
     void everyCommandOfThePagesWorksAndOpenSslGetsTheNewVersion() throws IOException {
         TestCluster cluster = TestCluster.shared().withOwnToken("rotation-page");
-        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
-        String script =
-                (commands("key-rotation.md") + commands("key-inventory.md")).replace("$CRATON_TOKEN", cluster.token());
+        AdminProgram admin = AdminProgram.demo(cluster, directory);
+        StringBuilder output = new StringBuilder();
 
-        String output = cluster.run(
-                Map.of(
-                        "CRATON_HOME",
-                        cluster.home().toString(),
-                        "CRATON_ADMIN_CONFIG",
-                        directory.resolve("shell.conf").toString(),
-                        "MODULE",
-                        cluster.module().toString(),
-                        "TOKEN",
-                        cluster.token()),
-                Duration.ofMinutes(8),
-                "bash",
-                "-ec",
-                "cd '" + directory + "'\n" + script + OPENSSL);
+        for (String command : (commands("key-rotation.md") + commands("key-inventory.md"))
+                .lines()
+                .toList()) {
+            output.append(run(cluster, admin, command));
+        }
+        output.append(shell(cluster, OPENSSL));
 
         assertThat(output).contains("orders.v1", "is staged", "is now current", "quantum-vulnerable", "Verified OK");
         String bom = Files.readString(directory.resolve("cbom.json"));
@@ -64,7 +54,6 @@ class KeyRotationIT {
         assertThat(CbomSchema.errors(bom.replace("secret-key", "secret")))
                 .as("the schema is applied")
                 .isNotEmpty();
-        AdminProgram admin = AdminProgram.demo(cluster, directory);
         assertThat(admin.run("key inventory --policy cnsa-2 --fail-on violation" + login(cluster))
                         .exitCode())
                 .isEqualTo(ExitCode.POLICY_FINDING);
@@ -109,6 +98,31 @@ class KeyRotationIT {
                     .contains("orders, SecretKeyEntry", "orders.v1, SecretKeyEntry")
                     .doesNotContain("orders.v2");
         }
+    }
+
+    /** Runs craton-admin in this process, which saves a start of Java for each command. */
+    private String run(TestCluster cluster, AdminProgram admin, String command) throws IOException {
+        if (command.startsWith("eval ") || command.startsWith("key()")) {
+            return "";
+        }
+        if (command.startsWith("openssl ")) {
+            return shell(cluster, command);
+        }
+        List<String> parts = List.of(
+                command.replace(" www.pem", " " + directory.resolve("www.pem")).split(" > ", -1));
+        String words = parts.getFirst();
+        String output =
+                admin.done(words.startsWith("key ") ? words + login(cluster) : words.replace("bin/craton-admin ", ""));
+        if (parts.size() > 1) {
+            Files.writeString(directory.resolve(parts.getLast()), output);
+        }
+        return output;
+    }
+
+    private String shell(TestCluster cluster, String script) {
+        return ClientCommand.of(cluster, "env", "TOKEN=" + cluster.token(), "PIN_FILE=" + cluster.pinFile())
+                .and("bash", "-ec", "cd '" + directory + "'\n" + script)
+                .run();
     }
 
     private static String commands(String page) throws IOException {
