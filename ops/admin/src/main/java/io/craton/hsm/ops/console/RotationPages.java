@@ -44,10 +44,7 @@ final class RotationPages implements Area {
     private Page versions(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
         String key = parameters.pathParam("key");
         Frame frame = writer.frame(
-                request,
-                Frame.Section.OBJECTS,
-                "Versions and rotation",
-                CommandLines.key("versions", token.slot(), key));
+                request, Frame.Section.OBJECTS, "Key versions", CommandLines.key("versions", token.slot(), key));
         return writer.answered(
                 api.get(
                         request.caller(),
