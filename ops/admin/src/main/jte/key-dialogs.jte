@@ -32,7 +32,7 @@
 @endif
 @if(frame.may(AdminOperation.KEY_IMPORT))
   @template.ui.dialog(frame = frame, label = "Import", title = "Import a key or certificate", action = "/slots/" + slot + "/import", cli = "craton-admin key import --slot " + slot + " --label LABEL FILE", content = @`
-    @template.ui.select(label = "Source", name = "source", options = List.of("text", "PEM text", "file", "File: PKCS#12, Java keystore, DER or PEM"))
+    @template.ui.select(label = "Source", name = "source", options = List.of("text", "PEM text", "file", "File (PKCS#12, JKS, DER, PEM)"))
     <div data-when="source=text">
       @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN PRIVATE KEY-----", hint = "A private key, a public key, or certificates.")
     </div>
@@ -48,6 +48,6 @@
       @template.ui.select(label = "Usage", name = "usage", options = List.of("", "Default for the type", "sign", "Sign", "encrypt", "Decrypt", "wrap", "Unwrap keys", "derive", "Agree on keys"))
       @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", placeholder = "random")
     </div>
-    @template.ui.check(label = "Exportable", name = "exportable", hint = "Every user of the token can read the key. Otherwise it never leaves the token.")
+    @template.ui.check(label = "Exportable", name = "exportable", hint = "(every user of the token can read the key)")
   `)
 @endif

@@ -81,18 +81,46 @@ final class BatchImport implements AutoCloseable {
                     .map(reason -> RouteResult.of(refused(reason)))
                     .orElseGet(() -> new RouteResult.Refused<>(problem));
         }
-        return checked.then(expected -> access.search(only(expected, NAME, content(expected)), "")
-                .then(same -> {
-                    for (ObjectSummary known : same.entries()) {
-                        if (migration.match(known.object())) {
-                            return RouteResult.of(result("present", known.object(), "", expected));
-                        }
-                    }
-                    missing.add(new Missing(results.size(), template, expected));
-                    return namesake(expected, same.entries().size())
-                            .then(note ->
-                                    RouteResult.of(new MigratedObject("importable", null, note, check(expected))));
-                }));
+        return checked.then(expected -> compare(template, expected));
+    }
+
+    private RouteResult<MigratedObject> compare(Template template, Attributes expected) {
+        return access.search(only(expected, NAME, content(expected)), "")
+                .then(same -> claim(same.entries())
+                        .map(known -> RouteResult.of(result("present", known.object(), "", expected)))
+                        .orElseGet(() -> renamed(expected)
+                                .then(others -> claim(others)
+                                        .map(known -> RouteResult.of(result(
+                                                "present",
+                                                known.object(),
+                                                "its label is now " + ChangeSummary.quote(KeyEntry.label(known)),
+                                                expected)))
+                                        .orElseGet(() -> {
+                                            missing.add(new Missing(results.size(), template, expected));
+                                            return namesake(
+                                                            expected,
+                                                            same.entries().size())
+                                                    .then(note -> RouteResult.of(new MigratedObject(
+                                                            "importable", null, note, check(expected))));
+                                        }))));
+    }
+
+    private Optional<ObjectSummary> claim(List<ObjectSummary> candidates) {
+        for (ObjectSummary candidate : candidates) {
+            if (migration.match(candidate.object())) {
+                return Optional.of(candidate);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A rotation renames the old version of a key. A second import must not bring it back as an active key. */
+    private RouteResult<List<ObjectSummary>> renamed(Attributes expected) {
+        return check(expected).isEmpty()
+                        || expected.bytes(AttributeType.ID).orElse(Octets.EMPTY).isEmpty()
+                ? RouteResult.of(List.of())
+                : access.search(only(expected, List.of(AttributeType.CLASS, AttributeType.ID), content(expected)), "")
+                        .then(found -> RouteResult.of(found.entries()));
     }
 
     private Template template(byte[] text) throws Der.MalformedException {

@@ -228,6 +228,20 @@ class MigrationTest {
     }
 
     @Test
+    void doesNotImportAKeyAgainThatWasRenamed() {
+        String first = SECRET + " ID=AQ== LABEL=YQ==";
+        announce(first, 1);
+        done(send(first, false));
+
+        assertThat(done(send(SECRET + " ID=AQ== LABEL=Yg==", true))
+                        .at("/objects/0")
+                        .toString())
+                .contains("present", "its label is now");
+        assertThat(done(send(SECRET + " ID=Ag== LABEL=Yg==", true)).findValuesAsText("result"))
+                .containsExactly("importable");
+    }
+
+    @Test
     void refusesAWrongPinAndAnUnknownToken() throws SourceException {
         try (Source source = SoftHsmSource.open(old.tokens(), null)) {
             assertThatThrownBy(() -> source.login(new byte[] {'x'}))
