@@ -173,7 +173,11 @@ final class KeyPages implements Area {
         if (isNotFound(reply) && hasEnded(request, token)) {
             return ended(request, parameters.path());
         }
-        Frame frame = writer.frame(request, Frame.Section.OBJECTS, "Key", CommandLines.key("show", token.slot(), key));
+        Frame frame = writer.frame(
+                request,
+                Frame.Section.OBJECTS,
+                "Key",
+                CommandLines.key(showsLimits(parameters) ? "limit show" : "show", token.slot(), key));
         if (isNotFound(reply)) {
             return writer.refused(
                     frame,
@@ -199,7 +203,7 @@ final class KeyPages implements Area {
 
     /** The usage limits, or an object with the {@code refusal}. Only their own view reads them, because that recalls blocks. */
     private JsonNode limits(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
-        if (!parameters.queryParam("view").equals(Optional.of("limits"))) {
+        if (!showsLimits(parameters)) {
             return MissingNode.getInstance();
         }
         Reply reply = api.get(
@@ -211,6 +215,10 @@ final class KeyPages implements Area {
                 .orElseGet(() -> JsonNodeFactory.instance
                         .objectNode()
                         .put("refusal", reply instanceof Reply.Refused it ? it.detail() : ""));
+    }
+
+    private static boolean showsLimits(PageRequest parameters) {
+        return parameters.queryParam("view").equals(Optional.of("limits"));
     }
 
     private boolean hasEnded(SignedInRequest request, ConsoleSession.OpenToken token) {
