@@ -1,6 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
-@import io.craton.hsm.ops.console.Format
 @import io.craton.hsm.ops.console.Frame
 @import java.util.List
 @param Frame frame
@@ -26,7 +25,7 @@
 <div class="columns">
   @for(String kind : List.of("own", "trusted"))
     <section aria-labelledby="${kind}">
-      <h2 id="${kind}">${kind.equals("own") ? "This token receives with" : "This token may send to"}</h2>
+      <h2 id="${kind}">${kind.equals("own") ? "Own transport keys" : "Trusted transport keys"}</h2>
       @if(found.path(kind).isEmpty())
         <p class="muted">${kind.equals("trusted") ? "No trusted transport key. A security officer adds one on the page of the token." : loggedIn ? "No transport key." : "Open the token with its user PIN to see its transport keys."}</p>
       @endif
@@ -36,7 +35,7 @@
         <details open="${found.path(kind).size() == 1}">
           <summary>${label.isEmpty() ? "(no label)" : label}</summary>
           <dl class="facts">
-            @template.ui.fact(name = "Fingerprint", content = @`@template.ui.code(value = fingerprint, what = "the fingerprint of " + label, shown = Format.shortened(fingerprint))`)
+            @template.ui.fact(name = "Fingerprint", value = fingerprint.replaceAll("(.{8})(?=.)", "$1 "))
             @template.ui.fact(name = "Key", content = @`<a href="/slots/${slot}/keys/${key.path("key").asText()}">Handle ${key.path("key").asText()}</a>`)
           </dl>
           @if(kind.equals("own"))

@@ -189,7 +189,7 @@ final class TransportKeyResource {
                     "A transport key is an RSA public key of at least " + TransportKeys.BITS + " bits, in PEM.");
         }
         return TransportKeys.fingerprint(key)
-                        .equalsIgnoreCase(request.fingerprint().strip())
+                        .equalsIgnoreCase(request.fingerprint().replaceAll("[\\s:]", ""))
                 ? RouteResult.of(key)
                 : RouteResult.refused(
                         ProblemKind.MALFORMED_REQUEST,

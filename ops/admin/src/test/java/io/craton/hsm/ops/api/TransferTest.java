@@ -196,7 +196,11 @@ class TransferTest {
         JsonNode key = done(to.call(AdminOperation.TRANSFER_PREPARE, "", Map.of("label", "transport")));
         assertThat(done(to.call(AdminOperation.TRANSFER_PREPARE, "", Map.of("label", "transport"))))
                 .isEqualTo(key);
-        done(trust(from, key.path("publicKey").asText(), key.path("fingerprint").asText(), KeyFixture.SO_PIN));
+        done(trust(
+                from,
+                key.path("publicKey").asText(),
+                key.path("fingerprint").asText().replaceAll("(.{8})", "$1 "),
+                KeyFixture.SO_PIN));
         return key;
     }
 
