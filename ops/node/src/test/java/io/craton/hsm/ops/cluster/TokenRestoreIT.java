@@ -16,7 +16,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -28,6 +27,7 @@ import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
+import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class TokenRestoreIT {
     private static final int KEYS = 20_000;
-    private static final String PASSPHRASE = "correct horse battery staple";
+    private static final String PIN = "pin of the restored token";
 
     /** The fourth slot is in the same group as the demo token. */
     private static final int SLOT = 3;
@@ -63,9 +63,10 @@ class TokenRestoreIT {
 
     @Test
     void restoresAllObjectsOrNoneWhenANodeDies() throws Exception {
-        Path secret = Files.writeString(directory.resolve("secret"), PASSPHRASE);
-        String restore = "token restore " + backup() + " --slot " + SLOT + " --passphrase-file " + secret
-                + " --so-pin-file " + secret + " --user-pin-file " + secret;
+        Path secret = Files.writeString(directory.resolve("secret"), PIN);
+        String restore = "token restore " + backup() + " --slot " + SLOT + " --share-file "
+                + directory.resolve("share-1") + " --share-file " + directory.resolve("share-2") + " --so-pin-file "
+                + secret + " --user-pin-file " + secret;
         try (TestCluster cluster = TestCluster.up(3)) {
             AdminProgram admin = AdminProgram.demo(cluster, directory);
 
@@ -107,7 +108,9 @@ class TokenRestoreIT {
                     .atMost(Duration.ofMinutes(5))
                     .until(() -> running.isDone() || committed(api) > before + ENTRIES_BEFORE_KILL);
             ProcessHandle.of(pid).orElseThrow().destroyForcibly();
-            return running.join();
+            AdminProgram.Ended ended = running.join();
+            assertThat(ended.exitCode()).as(ended.err()).isIn(ExitCode.OK, ExitCode.UNAVAILABLE);
+            return ended;
         }
     }
 
@@ -143,10 +146,11 @@ class TokenRestoreIT {
             token = TokenMachine.evolve(token, event);
         }
         Path file = directory.resolve("large.token");
-        try (Secret passphrase = node.crypto().secrets().take(PASSPHRASE.getBytes(StandardCharsets.UTF_8));
-                TokenBackupKey key = TokenBackupKey.withPassphrase(node.crypto(), passphrase);
+        try (TokenBackupKey key = TokenBackupKey.withShares(node.crypto(), 2, 2);
                 OutputStream out = Files.newOutputStream(file)) {
             new TokenBackups(node.tokens(), node.crypto(), node.key(), "other", "test", 0).write(token, key, out);
+            Files.writeString(directory.resolve("share-1"), key.shares().getFirst());
+            Files.writeString(directory.resolve("share-2"), key.shares().getLast());
         }
         return file;
     }
