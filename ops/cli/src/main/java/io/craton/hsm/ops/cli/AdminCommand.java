@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -70,6 +71,17 @@ abstract class AdminCommand implements Callable<Integer> {
                     case yaml -> YamlText.of(document);
                 });
         out.flush();
+    }
+
+    /** Prints a line of ASCII without copying it into a string, and wipes it. Returns the exit code. */
+    final int printSecret(byte[] line) {
+        PrintWriter out = spec.commandLine().getOut();
+        for (byte character : line) {
+            out.write(character);
+        }
+        Arrays.fill(line, (byte) 0);
+        out.println();
+        return out.checkError() ? ExitCode.FAILED : ExitCode.OK;
     }
 
     /** Reports a successful change and returns the exit code. */

@@ -114,11 +114,7 @@ final class CeremonyCommands {
         @Override
         public Integer call() throws CliException {
             try (Share share = options.read()) {
-                byte[] text = share.text();
-                System.out.writeBytes(text);
-                System.out.println();
-                Arrays.fill(text, (byte) 0);
-                return System.out.checkError() ? ExitCode.FAILED : ExitCode.OK;
+                return printSecret(share.text());
             }
         }
     }

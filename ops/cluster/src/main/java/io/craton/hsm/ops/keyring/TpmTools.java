@@ -45,8 +45,11 @@ final class TpmTools implements AutoCloseable {
 
     /** Returns the output of a command. The caller wipes both arrays. */
     byte[] exchange(List<String> arguments, byte[] input) throws IOException {
-        // Without a resource manager, each command leaves its objects loaded, and a TPM may have room for only three.
-        var _ = execute(List.of("flushcontext", "-t"), new byte[0]);
+        // Without a resource manager, commands leave objects and sessions loaded. A TPM may have room for three of
+        // each.
+        for (String kind : List.of("--transient-object", "--loaded-session")) {
+            var _ = execute(List.of("flushcontext", kind), new byte[0]);
+        }
         return execute(arguments, input);
     }
 

@@ -59,6 +59,15 @@ class TpmDeviceTest {
     }
 
     @Test
+    void doesNotRunOutOfSessions() throws IOException {
+        try (SoftwareTpm tpm = new SoftwareTpm(directory)) {
+            for (int i = 0; i < 4; i++) {
+                assertThat(device(tpm, 7).unwrap(device(tpm, 7).wrap(KEY))).isEqualTo(KEY);
+            }
+        }
+    }
+
+    @Test
     void usesAPersistentParentIfTheOwnerHasAPassword() throws IOException, InterruptedException {
         try (SoftwareTpm tpm = new SoftwareTpm(directory)) {
             tpm.run("createprimary -C o -G ecc -c parent.ctx");

@@ -119,13 +119,15 @@ class KeyCeremonyIT {
         assertThat(unprepared.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(unprepared.err()).contains("no attestation key");
         admin.done("attest certify --self-signed");
-        cluster.makeOperator("approver");
+        cluster.makeOperator("approver", "approvers");
         admin.done("approval require cluster-key.protect 1");
 
         Path out = directory.resolve("ceremony");
         var ceremony = CompletableFuture.supplyAsync(() -> admin.done("ceremony run --yes --out " + out + " " + plan));
         for (String name : new String[] {"alice", "bob"}) {
-            await().atMost(PATIENCE).until(() -> Files.exists(out.resolve(name + ".share")));
+            await().atMost(PATIENCE)
+                    .failFast(() -> assertThat(ceremony).isNotDone())
+                    .until(() -> Files.exists(out.resolve(name + ".share")));
             Files.writeString(
                     out.resolve(name + ".confirmation"),
                     admin.done("ceremony confirm " + out.resolve(name + ".share") + " --key "
