@@ -43,6 +43,7 @@ missing_packages() {
             nginx-light) [ -x /usr/sbin/nginx ] || echo "nginx-light nginx" ;;
             libnss3-tools) command -v certutil >/dev/null || echo "libnss3-tools certutil" ;;
             python3-pykcs11) [ -d /usr/lib/python3/dist-packages/PyKCS11 ] || echo "python3-pykcs11 PyKCS11" ;;
+            python3-cryptography) [ -d /usr/lib/python3/dist-packages/cryptography ] || echo "python3-cryptography the cryptography library for Python" ;;
             opendnssec) command -v ods-hsmutil >/dev/null || echo "opendnssec ods-hsmutil" ;;
             apache2) [ -x /usr/sbin/apache2 ] || echo "apache2 apache2" ;;
             stunnel4) command -v stunnel4 >/dev/null || echo "stunnel4 stunnel4" ;;
@@ -58,6 +59,8 @@ missing_packages() {
             valgrind) command -v valgrind >/dev/null || echo "valgrind valgrind" ;;
             prometheus) command -v promtool >/dev/null || echo "prometheus promtool" ;;
             p11-kit) command -v p11-kit >/dev/null || echo "p11-kit p11-kit" ;;
+            swtpm) command -v swtpm >/dev/null || echo "swtpm swtpm" ;;
+            tpm2-tools) command -v tpm2 >/dev/null || echo "tpm2-tools tpm2" ;;
             slapd) [ -x /usr/sbin/slapd ] || echo "slapd slapd" ;;
             nodejs) command -v node >/dev/null || echo "nodejs node" ;;
             libengine-pkcs11-openssl) ls /usr/lib/*/engines-3/pkcs11.so >/dev/null 2>&1 || echo "libengine-pkcs11-openssl the OpenSSL engine for PKCS#11" ;;

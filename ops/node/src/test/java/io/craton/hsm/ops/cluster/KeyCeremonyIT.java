@@ -89,7 +89,7 @@ class KeyCeremonyIT {
         Path state = directory.resolve("tpm");
         SoftwareTpm tpm = new SoftwareTpm(state);
         String settings = "cluster.key-protection.tpm { tcti = \"" + tpm.tcti() + "\", pcrs = [7] }\n"
- + "admin.operators.roles += { group = \"ou=approvers\", roles = [ approver, security-officer ] }";
+                + "admin.operators.roles += { group = \"ou=approvers\", roles = [ approver, security-officer ] }";
         try (tpm;
                 TestCluster cluster = TestCluster.up(1, home -> configure(home, settings))) {
             AdminProgram admin = admin(cluster);
