@@ -47,6 +47,19 @@ final class SeparationOfDuties {
             AdminOperation.KEY_LIMIT_SET,
             AdminOperation.KEY_LIMIT_REMOVE);
 
+    /** A restore brings back any keys, states, limits, schedules and trust, and whoever can open a backup can edit it. */
+    private static final List<AdminOperation> RESTORE = List.of(
+            AdminOperation.TOKEN_CREATE,
+            AdminOperation.TOKEN_INIT,
+            AdminOperation.KEY_GENERATE,
+            AdminOperation.KEY_IMPORT,
+            AdminOperation.TRANSFER_TRUST,
+            AdminOperation.KEY_ACTIVATE,
+            AdminOperation.KEY_LIMIT_SET,
+            AdminOperation.KEY_LIMIT_REMOVE,
+            AdminOperation.KEY_ROTATION_SET,
+            AdminOperation.KEY_ROTATION_REMOVE);
+
     /** For each operation, the others whose effect it can have. Their rules apply to it too. */
     private static final Map<AdminOperation, List<AdminOperation>> SAME_EFFECT = Map.ofEntries(
             Map.entry(AdminOperation.TOKEN_CREATE, List.of(AdminOperation.TOKEN_INIT)),
@@ -55,14 +68,9 @@ final class SeparationOfDuties {
                     List.of(
                             AdminOperation.TOKEN_SESSION_OPEN,
                             AdminOperation.KEY_EXPORT,
+                            AdminOperation.TRANSFER_TRUST,
                             AdminOperation.TRANSFER_EXPORT)),
-            Map.entry(
-                    AdminOperation.TOKEN_RESTORE,
-                    List.of(
-                            AdminOperation.TOKEN_CREATE,
-                            AdminOperation.TOKEN_INIT,
-                            AdminOperation.KEY_IMPORT,
-                            AdminOperation.KEY_GENERATE)),
+            Map.entry(AdminOperation.TOKEN_RESTORE, RESTORE),
             Map.entry(AdminOperation.TOKEN_INIT, List.of(AdminOperation.TOKEN_CREATE, AdminOperation.TOKEN_DESTROY)),
             Map.entry(
                     AdminOperation.TOKEN_FORCE_INIT, List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_DESTROY)),

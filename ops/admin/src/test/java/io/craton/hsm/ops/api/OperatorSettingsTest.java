@@ -233,6 +233,20 @@ class OperatorSettingsTest {
         assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
     }
 
+    @Test
+    void noRuleForKeysIsAvoidedWithATokenBackup() {
+        Record any = new Route.Nothing();
+        assertThat(List.of(
+                        "key.activate",
+                        "key-limit.set",
+                        "key-limit.remove",
+                        "key.set-rotation",
+                        "key.remove-rotation",
+                        "transfer.trust"))
+                .allMatch(rule -> needed(rule, AdminOperation.TOKEN_RESTORE, any) == 2);
+        assertThat(needed("transfer.trust", AdminOperation.TOKEN_BACKUP, any)).isEqualTo(2);
+    }
+
     /** The approvals that a request needs if the only rule requires two for {@code ruled}. */
     private int needed(String ruled, AdminOperation operation, Record request) {
         AdminOperation rule = AdminOperation.named(ruled).orElseThrow();
