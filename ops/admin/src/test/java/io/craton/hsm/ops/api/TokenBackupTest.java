@@ -21,6 +21,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -34,14 +35,23 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
+import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.rotation.KeyVersion;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.EncryptionLedger;
+import io.craton.hsm.core.token.KeyLifecycles;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
+import io.craton.hsm.ops.backup.TokenBackupKey;
+import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,6 +70,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.pcollections.TreePMap;
 
 /** Backs up the demo token of a real in-memory node, deletes it, and restores it. */
 class TokenBackupTest {
@@ -331,6 +342,72 @@ class TokenBackupTest {
 
         assertThat(value(admin.token(SECOND, deadline())).objects()).isEqualTo(302);
         value(new User(SECOND).sign("copy 299"));
+    }
+
+    /** Whoever can open a backup can edit it. */
+    private byte[] forged(User user, ObjectHandle object, Octets publicKey) throws IOException {
+        TokenBackups backups = keys.node().tokenBackups().orElseThrow();
+        TokenState state = value(backups.tokens().read(DEMO, user.application.application(), deadline()));
+        StoredObject real = state.object(object).orElseThrow();
+        Attributes claimed = AttributesCodec.decode(real.attributes().toByteArray()).toBuilder()
+                .put(AttributeType.PUBLIC_KEY_INFO, publicKey)
+                .build();
+        StoredObject edited = new StoredObject(
+                object, real.uid(), false, Octets.wrap(AttributesCodec.encode(claimed)), real.material());
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (Secret passphrase = Fixture.pin(PASSPHRASE).into(backups.crypto().secrets());
+                TokenBackupKey key = TokenBackupKey.withPassphrase(backups.crypto(), passphrase)) {
+            backups.write(
+                    new TokenPart(List.of(edited), KeyLifecycles.EMPTY, TreePMap.empty(), EncryptionLedger.EMPTY)
+                            .addedTo(state),
+                    key,
+                    file);
+        }
+        return file.toByteArray();
+    }
+
+    /** Attestations and the approvers of transfers rely on this attribute. */
+    @Test
+    void refusesAKeyThatClaimsAnotherPublicKey() throws IOException {
+        keys.generate("ed25519", "other");
+        User user = new User(DEMO);
+        Octets other =
+                user.attributes("other").bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
+        Attributes open = Attributes.builder()
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.PRIVATE, false)
+                .build();
+        Attributes curve = open.toBuilder()
+                .put(AttributeType.EC_PARAMS, NamedCurve.P_256.ecParams())
+                .build();
+        var pair = value(user.ask(new HsmRequest.GenerateKeyPair(
+                user.session, Mechanism.EC_KEY_PAIR_GEN, Template.of(curve), Template.of(open))));
+
+        for (ObjectHandle object : List.of(pair.privateKey(), pair.publicKey())) {
+            Reply reply =
+                    restore(forged(user, object, other), SECOND, Map.of("passphrase", PASSPHRASE, "dryRun", true));
+            assertThat(refusal(reply)).contains("does not match its attributes");
+        }
+    }
+
+    @Test
+    void restoresEveryTypeOfKey() {
+        Stream.of("rsa", "ec", "ed25519", "aes", "generic-secret").forEach(type -> keys.generate(type, type));
+        User user = new User(DEMO);
+        Attributes stored = Attributes.builder().put(AttributeType.TOKEN, true).build();
+        Map<Mechanism, Attributes.Builder> others = Map.of(
+                Mechanism.ML_KEM_KEY_PAIR_GEN, stored.toBuilder().put(AttributeType.PARAMETER_SET, 1),
+                Mechanism.ML_DSA_KEY_PAIR_GEN, stored.toBuilder().put(AttributeType.PARAMETER_SET, 1),
+                Mechanism.SLH_DSA_KEY_PAIR_GEN, stored.toBuilder().put(AttributeType.PARAMETER_SET, 3),
+                Mechanism.CRATON_XWING_KEY_PAIR_GEN, stored.toBuilder(),
+                Mechanism.EC_MONTGOMERY_KEY_PAIR_GEN,
+                        stored.toBuilder().put(AttributeType.EC_PARAMS, Octets.ofHex("06032b656e")),
+                Mechanism.EC_EDWARDS_KEY_PAIR_GEN,
+                        stored.toBuilder().put(AttributeType.EC_PARAMS, Octets.ofHex("06032b6571")));
+        others.forEach((mechanism, publicKey) -> value(user.ask(new HsmRequest.GenerateKeyPair(
+                user.session, mechanism, Template.of(publicKey.build()), Template.of(stored)))));
+
+        done(restore(file(done(backUp(WITH_PASSPHRASE))), SECOND, Map.of("passphrase", PASSPHRASE, "dryRun", true)));
     }
 
     /** The sample comes from a cluster with another key. BackupsIT restores the one with a passphrase. */

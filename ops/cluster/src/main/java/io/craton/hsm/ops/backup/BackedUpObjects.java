@@ -5,6 +5,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
@@ -13,11 +14,14 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -94,11 +98,52 @@ record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects,
                         ? privateObjects.seal(encoded, SealContext.of(slot, saved.uid(), false))
                         : Octets.wrap(encoded),
                 saved.material().map(blob -> {
-                    try (Secret material = file.openSecret(blob, saved.uid().toByteArray())
-                            .orElseThrow(() -> new CorruptRecordException("key material fails authentication"))) {
+                    try (Secret material = opened(saved, blob)) {
                         return keeper(saved).seal(material, SealContext.of(slot, saved.uid(), true));
                     }
                 }));
+    }
+
+    private Secret opened(StoredObject saved, Octets blob) {
+        return file.openSecret(blob, saved.uid().toByteArray())
+                .orElseThrow(() -> new CorruptRecordException("key material fails authentication"));
+    }
+
+    /**
+     * Checks a private or public key as an import does, which is slow. Attestations and approvals name a key by its
+     * CKA_PUBLIC_KEY_INFO, so a file must not be able to choose it.
+     *
+     * @throws CorruptRecordException if the key is invalid, or claims the public key of another one
+     */
+    void checkKey(StoredObject saved, CryptoModule crypto) {
+        Attributes key = checked(saved);
+        ObjectClass objectClass = key.objectClass().orElseThrow();
+        if (!objectClass.isKey()) {
+            return;
+        }
+        KeyType type = key.keyType().orElseThrow();
+        Outcome<Attributes> facts = objectClass == ObjectClass.SECRET_KEY
+                ? Outcome.done(Attributes.NONE)
+                : saved.material()
+                        .map(blob -> {
+                            try (Secret material = opened(saved, blob)) {
+                                return crypto.importPkcs8(type, material);
+                            }
+                        })
+                        .orElseGet(() -> crypto.importKey(objectClass, type, key, Map.of()))
+                        .map(imported -> {
+                            imported.material().ifPresent(Secret::close);
+                            return imported.facts();
+                        });
+        // Approved mode may lack the algorithm of a key that it would not use anyway.
+        boolean isUnusable = crypto.isInApprovedMode() && !key.flag(AttributeType.VENDOR_FIPS_APPROVED);
+        Check.that(
+                !ObjectRules.creatable(key).isEmpty()
+                        && (facts.isDone()
+                                ? facts.flatMap(it -> ObjectRules.withCheckedFacts(key, it))
+                                        .isDone()
+                                : isUnusable),
+                "a key does not match its attributes");
     }
 
     private static Attributes checked(StoredObject saved) {

@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.RestoreStep;
+import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -107,10 +109,11 @@ public record TokenBackups(
                 handles);
     }
 
-    /** Reads the whole backup as a restore would, and changes nothing. */
+    /** Reads the whole backup as a restore would, checks its keys, and changes nothing. */
     public TokenManifest verify(Path backup, TokenBackupKey key) throws BackupException {
         try (DataKey unused = DataKey.generate(crypto)) {
-            return read(backup, key, objects(new SlotId(0), unused, key), 0, _ -> true);
+            BackedUpObjects objects = objects(new SlotId(0), unused, key);
+            return read(backup, key, objects, 0, it -> objects.checkKey(it, crypto), _ -> true);
         }
     }
 
@@ -142,6 +145,7 @@ public record TokenBackups(
                         key,
                         objects(target.slot(), dataKey, key),
                         base,
+                        _ -> {},
                         part -> steps.commit(new RestoreStep.Add(part)));
                 if (!again.equals(manifest)) {
                     throw BackupEnvelope.damaged();
@@ -181,10 +185,16 @@ public record TokenBackups(
 
     /**
      * @param base the object counter of the slot before the restore
+     * @param check receives each object as it is in the file
      * @param next receives each part in its stored form; returns false to stop
      */
     private TokenManifest read(
-            Path backup, TokenBackupKey key, BackedUpObjects objects, long base, Predicate<TokenPart> next)
+            Path backup,
+            TokenBackupKey key,
+            BackedUpObjects objects,
+            long base,
+            Consumer<StoredObject> check,
+            Predicate<TokenPart> next)
             throws BackupException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(backup))) {
             BackupEnvelope.Reader reader = new BackupEnvelope.Reader(in, BackupEnvelope.Header.read(in), key.key());
@@ -198,8 +208,9 @@ public record TokenBackups(
             };
             Set<ObjectHandle> seen = new HashSet<>();
             for (Optional<byte[]> record = reader.next(); record.isPresent(); record = reader.next()) {
-                TokenPart part = RestoreRecords.decode(record.get())
-                        .renumbered(number)
+                TokenPart saved = RestoreRecords.decode(record.get());
+                saved.objects().forEach(check);
+                TokenPart part = saved.renumbered(number)
                         .withObjects(it -> objects.fromBackup(it, number, crypto.isInApprovedMode()));
                 part.objects().forEach(it -> Check.that(seen.add(it.handle()), "two objects with one handle"));
                 Check.that(
