@@ -5,6 +5,7 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
@@ -34,6 +35,7 @@ public final class BackupFile {
     private static final String CODE = "manifest.hmac-sha256";
     private static final int MAX_MANIFEST_BYTES = 16 << 20;
     private static final int CODE_BYTES = 32;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
     private BackupFile() {}
 
@@ -87,18 +89,23 @@ public final class BackupFile {
             Path decrypted = directory.resolve("archive.zip");
             try {
                 Path archive = decrypt(backup, key, decrypted) ? decrypted : backup;
-                Manifest manifest = manifest(archive, key);
-                Optional<BackupName> name = BackupName.parse(String.valueOf(backup.getFileName()));
-                if (name.isPresent()) {
-                    name.get().require(manifest);
+                // As a stream, because ZipFile would first load a directory of any size that the file declares.
+                try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
+                    Manifest manifest = manifest(zip, backup, key);
+                    Optional<BackupName> name = BackupName.parse(String.valueOf(backup.getFileName()));
+                    if (name.isPresent()) {
+                        name.get().require(manifest);
+                    }
+                    extract(zip, backup, manifest, directory);
+                    return manifest;
                 }
-                extract(archive, manifest, directory);
-                return manifest;
             } finally {
                 Files.deleteIfExists(decrypted);
             }
+        } catch (ZipException | EOFException | IllegalArgumentException e) {
+            throw new BackupException(backup + " is damaged or is not a backup: " + e.getMessage());
         } catch (IOException e) {
-            throw unreadable(backup, e);
+            throw new BackupException("cannot read or unpack " + backup + ": " + e, e);
         }
     }
 
@@ -127,65 +134,68 @@ public final class BackupFile {
      *
      * @throws BackupException if the backup was created with a different cluster key or was modified
      */
-    private static Manifest manifest(Path backup, ClusterKey key) throws BackupException {
-        try (ZipFile zip = new ZipFile(backup.toFile())) {
-            byte[] contents = content(zip, MANIFEST, MAX_MANIFEST_BYTES);
-            if (!key.verify(Purpose.BACKUP, contents, content(zip, CODE, CODE_BYTES))) {
-                throw new BackupException(
-                        backup + " was created with a different cluster key, or its manifest was modified");
-            }
-            return Manifest.decode(contents);
-        } catch (IOException e) {
-            throw unreadable(backup, e);
+    private static Manifest manifest(ZipInputStream zip, Path backup, ClusterKey key)
+            throws IOException, BackupException {
+        byte[] contents = content(zip, MANIFEST, MAX_MANIFEST_BYTES);
+        if (!key.verify(Purpose.BACKUP, contents, content(zip, CODE, CODE_BYTES))) {
+            throw new BackupException(
+                    backup + " was created with a different cluster key, or its manifest was modified");
         }
+        return Manifest.decode(contents);
+    }
+
+    private static byte[] content(ZipInputStream zip, String name, int max) throws IOException {
+        ZipEntry entry = zip.getNextEntry();
+        if (entry == null || !entry.getName().equals(name)) {
+            throw new ZipException(name + " is missing");
+        }
+        byte[] content = zip.readNBytes(max + 1);
+        if (content.length > max) {
+            throw new ZipException(name + " exceeds the size limit");
+        }
+        return content;
     }
 
     /**
-     * Extracts exactly the files listed in the manifest into {@code directory}.
+     * Extracts exactly the files listed in the manifest into {@code directory}. Backups are not compressed, so the
+     * files together are smaller than the backup.
      *
-     * @throws BackupException if a file is missing or does not match its digest
+     * @throws BackupException if a file is missing, is not listed or does not match its digest
      */
-    private static void extract(Path backup, Manifest manifest, Path directory) throws BackupException {
-        try (ZipFile zip = new ZipFile(backup.toFile())) {
-            for (Map.Entry<String, String> file : manifest.files().entrySet()) {
-                Path target = directory.resolve(file.getKey());
-                Files.createDirectories(target.resolveSibling(".").normalize());
-                MessageDigest digest = Sha256.newDigest();
-                try (InputStream in = zip.getInputStream(entry(zip, file.getKey()));
-                        OutputStream out = new DigestOutputStream(Files.newOutputStream(target), digest)) {
-                    in.transferTo(out);
-                }
-                if (!HexFormat.of().formatHex(digest.digest()).equals(file.getValue())) {
-                    throw new BackupException("the file " + file.getKey() + " in " + backup + " is damaged");
-                }
+    private static void extract(ZipInputStream zip, Path backup, Manifest manifest, Path directory)
+            throws IOException, BackupException {
+        TreeMap<String, String> missing = new TreeMap<>(manifest.files());
+        long room = Files.size(backup);
+        for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+            String expected = missing.remove(entry.getName());
+            if (expected == null) {
+                throw new BackupException(backup + " has a file that its manifest does not list");
             }
-        } catch (IOException e) {
-            throw unreadable(backup, e);
-        }
-    }
-
-    private static byte[] content(ZipFile zip, String name, int max) throws IOException, BackupException {
-        try (InputStream in = zip.getInputStream(entry(zip, name))) {
-            byte[] content = in.readNBytes(max + 1);
-            if (content.length > max) {
-                throw new BackupException(name + " in " + zip.getName() + " exceeds the size limit");
+            Path target = directory.resolve(entry.getName());
+            Files.createDirectories(target.resolveSibling(".").normalize());
+            MessageDigest digest = Sha256.newDigest();
+            try (OutputStream out = new DigestOutputStream(Files.newOutputStream(target), digest)) {
+                room -= copy(zip, out, room);
             }
-            return content;
+            if (room == 0 || !HexFormat.of().formatHex(digest.digest()).equals(expected)) {
+                throw new BackupException("the file " + entry.getName() + " in " + backup + " is damaged");
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw new BackupException(backup + " has no file " + missing.firstKey());
         }
     }
 
-    private static ZipEntry entry(ZipFile zip, String name) throws BackupException {
-        ZipEntry entry = zip.getEntry(name);
-        if (entry == null) {
-            throw new BackupException(zip.getName() + " has no file " + name);
+    /** Copies at most {@code max} bytes, and returns their number. */
+    private static long copy(InputStream in, OutputStream out, long max) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long copied = 0;
+        int read;
+        while ((read = in.readNBytes(buffer, 0, (int) Math.min(buffer.length, max - copied))) > 0) {
+            out.write(buffer, 0, read);
+            copied += read;
         }
-        return entry;
-    }
-
-    private static BackupException unreadable(Path backup, IOException failure) {
-        return failure instanceof ZipException
-                ? new BackupException(backup + " is damaged or is not a backup: " + failure.getMessage())
-                : new BackupException("cannot read or unpack " + backup + ": " + failure, failure);
+        return copied;
     }
 
     private static List<Path> files(Path directory) throws IOException {

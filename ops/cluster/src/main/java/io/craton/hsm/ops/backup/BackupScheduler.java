@@ -3,11 +3,11 @@ package io.craton.hsm.ops.backup;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.backup.BackupRuns.Changed;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -34,7 +34,7 @@ public final class BackupScheduler implements AutoCloseable {
     private final Backups backups;
     private final Supplier<Optional<AgreedState<BackupRuns, Changed>>> state;
     private final BooleanSupplier leads;
-    private final InstantSource clock;
+    private final ClusterTime clock;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-backups").factory());
 
@@ -55,7 +55,7 @@ public final class BackupScheduler implements AutoCloseable {
             Backups backups,
             Supplier<Optional<AgreedState<BackupRuns, Changed>>> state,
             BooleanSupplier leads,
-            InstantSource clock) {
+            ClusterTime clock) {
         this.self = self;
         this.settings = settings;
         this.backups = backups;
@@ -159,8 +159,9 @@ public final class BackupScheduler implements AutoCloseable {
             return started.failed(clock.millis(), "Node " + self + ": " + e.getMessage());
         }
         try {
-            Retention retention = new Retention(settings.keepCount(), settings.keepAge());
-            if (!retention.keepsAll()) {
+            Retention retention =
+                    new Retention(settings.keepCount(), settings.keepAge()).scheduledEvery(settings.interval());
+            if (!retention.keepsAll() && clock.isAgreed()) {
                 backups.expire(retention, false)
                         .expired()
                         .forEach(entry -> LOG.info("deleted the expired backup {}", entry.name()));

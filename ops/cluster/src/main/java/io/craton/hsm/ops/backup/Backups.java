@@ -2,6 +2,7 @@ package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.KeyId;
 import io.craton.hsm.ops.config.BackupSettings;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +47,7 @@ public final class Backups {
     private final String cluster;
     private final String version;
     private final Supplier<ClusterLevel> level;
-    private final InstantSource clock;
+    private final ClusterTime clock;
     private final Consumer<Instant> made;
     private final Path directory;
     private final BackupStore store;
@@ -64,7 +64,7 @@ public final class Backups {
             ClusterKey key,
             String version,
             Supplier<ClusterLevel> level,
-            InstantSource clock,
+            ClusterTime clock,
             Consumer<Instant> made) {
         this.raft = raft;
         this.key = key;
@@ -85,7 +85,7 @@ public final class Backups {
 
     /** See {@link StoredBackups#expire}. */
     public StoredBackups.Expiry expire(Retention retention, boolean isDryRun) throws BackupException {
-        return stored.expire(retention, clock.instant(), isDryRun);
+        return stored.expire(retention, clock, isDryRun);
     }
 
     /** The ID of the cluster key; empty while it is being replaced. */

@@ -17,6 +17,15 @@ public record Retention(int count, Duration age) {
     }
 
     /**
+     * Also keeps everything from the periods that {@code count} stands for. Otherwise, whoever may create backups or
+     * write to the store could get all earlier ones deleted by adding {@code count} files.
+     */
+    Retention scheduledEvery(Duration interval) {
+        Duration periods = interval.multipliedBy(count - 1L);
+        return periods.compareTo(age) > 0 ? new Retention(count, periods) : this;
+    }
+
+    /**
      * The backups that have expired. Counting starts at the newest intact backup, which never expires. Newer files are
      * kept but not counted, so that damaged or forged ones cannot displace others.
      *

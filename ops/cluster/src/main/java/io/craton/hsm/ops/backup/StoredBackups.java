@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.backup;
 
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.backup.BackupStore.Entry;
 import io.craton.hsm.ops.files.Directories;
@@ -82,14 +83,24 @@ public final class StoredBackups {
         }
     }
 
-    /** Deletes the expired backups, oldest first, but only after a newer one has been verified. */
-    public Expiry expire(Retention retention, Instant now, boolean isDryRun) throws BackupException {
+    /**
+     * Deletes the expired backups, oldest first, but only after a newer one has been verified. Files that are dated in
+     * the future are kept and not counted, because they would displace every new backup.
+     */
+    public Expiry expire(Retention retention, ClusterTime time, boolean isDryRun) throws BackupException {
+        if (!time.isAgreed()) {
+            throw new BackupException("nothing was deleted, because the nodes do not agree on the time");
+        }
+        Instant now = time.instant();
         List<Entry> all = list();
-        if (retention.expired(all, 0, now).isEmpty()) {
+        List<Entry> past = all.stream()
+                .filter(entry -> !entry.name().created().isAfter(now))
+                .toList();
+        if (retention.expired(past, 0, now).isEmpty()) {
             return new Expiry(List.of(), all.size(), Optional.empty());
         }
-        int intact = newestIntact(all);
-        List<Entry> expired = retention.expired(all, intact, now);
+        int intact = newestIntact(past);
+        List<Entry> expired = retention.expired(past, intact, now);
         for (Entry entry : isDryRun ? List.<Entry>of() : expired.reversed()) {
             try {
                 store.delete(entry.name());
@@ -100,7 +111,7 @@ public final class StoredBackups {
         return new Expiry(
                 expired,
                 all.size() - expired.size(),
-                Optional.of(all.get(intact).name()));
+                Optional.of(past.get(intact).name()));
     }
 
     private int newestIntact(List<Entry> all) throws BackupException {

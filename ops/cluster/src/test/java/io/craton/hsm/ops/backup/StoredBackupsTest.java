@@ -3,26 +3,39 @@ package io.craton.hsm.ops.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StoredBackupsTest {
     private static final Instant NOW = Instant.parse("2026-03-20T12:00:00Z");
+    private static final ClusterTime TIME = ClusterTime.of(() -> NOW);
     private static final String FILE = "meta/checkpoint.1_7/000004.sst";
 
     private final ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
@@ -59,7 +72,7 @@ class StoredBackupsTest {
     }
 
     private List<BackupName> expire(int count, int days, boolean isDryRun) throws BackupException {
-        return backups.expire(new Retention(count, Duration.ofDays(days)), NOW, isDryRun).expired().stream()
+        return backups.expire(new Retention(count, Duration.ofDays(days)), TIME, isDryRun).expired().stream()
                 .map(BackupStore.Entry::name)
                 .toList();
     }
@@ -127,6 +140,74 @@ class StoredBackupsTest {
         assertThatThrownBy(() -> backups.verify(fresh)).hasMessageContaining("was replaced");
     }
 
+    /** The entries of a plain archive, as backups were before they were encrypted. */
+    private Map<String, byte[]> entries(BackupName name) throws Exception {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        BackupEncryption.decrypt(new ByteArrayInputStream(Files.readAllBytes(file(name))), key, archive);
+        Map<String, byte[]> entries = new LinkedHashMap<>();
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive.toByteArray()))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                entries.put(entry.getName(), zip.readAllBytes());
+            }
+        }
+        return entries;
+    }
+
+    private void compress(BackupName name, Map<String, byte[]> entries) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file(name)))) {
+            for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+                zip.putNextEntry(new ZipEntry(entry.getKey()));
+                zip.write(entry.getValue());
+            }
+        }
+    }
+
+    @Test
+    void anArchiveUnpacksToNoMoreThanItsOwnSize() throws Exception {
+        BackupName name = store("prod", 0, 10);
+        Map<String, byte[]> entries = entries(name);
+        entries.put(FILE, new byte[16 << 20]);
+        compress(name, entries);
+        Path unpacked = directory.resolve("unpacked");
+
+        assertThatThrownBy(() -> BackupFile.unpack(file(name), key, unpacked)).hasMessageContaining("is damaged");
+
+        assertThat(Files.size(unpacked.resolve(FILE))).isLessThanOrEqualTo(Files.size(file(name)));
+    }
+
+    @Test
+    void refusesAnArchiveWithAMissingOrAnAddedFile() throws Exception {
+        BackupName name = store("prod", 0, 10);
+        Map<String, byte[]> entries = entries(name);
+        entries.remove(FILE);
+        compress(name, entries);
+        assertThatThrownBy(() -> backups.verify(name)).hasMessageContaining("has no file " + FILE);
+
+        entries.put("../escaped", new byte[1]);
+        compress(name, entries);
+        assertThatThrownBy(() -> backups.verify(name)).hasMessageContaining("that its manifest does not list");
+    }
+
+    /** The node verifies the newest file by itself, and ends when it runs out of memory. */
+    @Test
+    void aFileDoesNotChooseHowMuchMemoryItsVerificationTakes() throws Exception {
+        BackupName name = store("prod", 0, 10);
+        int directoryBytes = 64 << 20;
+        ByteBuffer end = ByteBuffer.allocate(22).order(ByteOrder.LITTLE_ENDIAN);
+        end.putInt(0, 0x06054b50).putShort(8, (short) 1).putShort(10, (short) 1).putInt(12, directoryBytes);
+        try (FileChannel hostile =
+                FileChannel.open(file(name), StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            hostile.write(end, directoryBytes);
+        }
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        assertThatThrownBy(() -> BackupFile.unpack(file(name), key, directory.resolve("unpacked")))
+                .hasMessageContaining("is not a backup");
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(directoryBytes);
+    }
+
     @Test
     void namesTheClusterKeyThatABackupNeeds() throws Exception {
         BackupName name = store("prod", 0, 10);
@@ -164,6 +245,52 @@ class StoredBackupsTest {
 
         assertThat(expire(1, 1, false)).containsExactly(older);
         assertThat(List.of(file(forged), file(intact), file(foreign), notes)).allMatch(Files::exists);
+    }
+
+    @Test
+    void aBackupFromTheFutureDoesNotDisplaceTheLatestOne() throws Exception {
+        store("prod", -365, 10);
+        store("prod", 0, 10);
+        BackupName older = store("prod", 1, 10);
+
+        assertThat(expire(1, 0, false)).containsExactly(older);
+    }
+
+    @Test
+    void additionalFilesDoNotDisplaceScheduledBackups() throws Exception {
+        store("prod", 0, 10);
+        for (int minutes = 1; minutes <= 3; minutes++) {
+            Files.writeString(file(new BackupName("prod", NOW.minus(Duration.ofMinutes(minutes)), true)), "");
+        }
+        store("prod", 1, 10);
+        store("prod", 2, 10);
+        BackupName fourth = store("prod", 3, 10);
+        Retention daily = new Retention(3, Duration.ZERO).scheduledEvery(Duration.ofDays(1));
+
+        assertThat(backups.expire(daily, TIME, false).expired())
+                .extracting(BackupStore.Entry::name)
+                .containsExactly(fourth);
+    }
+
+    @Test
+    void deletesNothingByAClockThatMayBeWrong() throws Exception {
+        store("prod", 0, 10);
+        store("prod", 1, 10);
+        ClusterTime ahead = new ClusterTime() {
+            @Override
+            public boolean isAgreed() {
+                return false;
+            }
+
+            @Override
+            public Instant instant() {
+                return NOW.plus(Duration.ofDays(365));
+            }
+        };
+
+        assertThatThrownBy(() -> backups.expire(new Retention(0, Duration.ofDays(30)), ahead, false))
+                .hasMessageContaining("do not agree on the time");
+        assertThat(backups.list()).hasSize(2);
     }
 
     @Test

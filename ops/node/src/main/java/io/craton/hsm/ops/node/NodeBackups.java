@@ -2,6 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.backup.TokenBackups;
@@ -10,7 +11,6 @@ import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.raft.GroupId;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -40,8 +40,7 @@ final class NodeBackups {
             AlertMonitor monitor) {
         Supplier<ClusterLevel> level = foundation.level()::get;
         // A node with a wrong clock must not date a backup in the future, where it would always be the newest.
-        InstantSource clock =
-                () -> serving.get().map(parts -> parts.admin().time().instant()).orElseGet(Instant::now);
+        ClusterTime clock = new ServingTime(serving);
         return new BackupScheduler(
                 configuration.node().name(),
                 configuration.backup(),
@@ -58,5 +57,22 @@ final class NodeBackups {
                         .map(ServingParts::backupRuns),
                 () -> groups.led().contains(GroupId.META.toString()) && groups.ready(),
                 clock);
+    }
+
+    /** The node's own clock while it rejoins the cluster. */
+    private record ServingTime(Supplier<Optional<ServingParts>> serving) implements ClusterTime {
+        private Optional<ClusterTime> time() {
+            return serving.get().map(parts -> parts.admin().time());
+        }
+
+        @Override
+        public boolean isAgreed() {
+            return time().filter(ClusterTime::isAgreed).isPresent();
+        }
+
+        @Override
+        public Instant instant() {
+            return time().map(ClusterTime::instant).orElseGet(Instant::now);
+        }
     }
 }
