@@ -1,9 +1,16 @@
 package io.craton.hsm.core;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
-/** Creates SHA-256 digests for data that is not secret, without a provider lookup each time. Thread-safe. */
+/** Computes SHA-256 digests outside the cryptographic module, without a provider lookup each time. Thread-safe. */
 public final class Sha256 {
     /** Only ever copied. */
     private static final MessageDigest EMPTY = lookUp();
@@ -16,6 +23,25 @@ public final class Sha256 {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
+    }
+
+    /** The digest in lower-case hexadecimal. */
+    public static String hex(byte[] content) {
+        return HexFormat.of().formatHex(newDigest().digest(content));
+    }
+
+    /** The digest of a file of any size, in lower-case hexadecimal. */
+    public static String hex(Path file) throws IOException {
+        MessageDigest digest = newDigest();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Compares in constant time. */
+    public static boolean matches(byte[] content, String hex) {
+        return MessageDigest.isEqual(newDigest().digest(content), HexFormat.of().parseHex(hex));
     }
 
     public static MessageDigest newDigest() {

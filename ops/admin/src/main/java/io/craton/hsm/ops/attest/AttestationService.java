@@ -8,6 +8,7 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.attest.AttestationException;
 import io.craton.hsm.core.attest.AttestationKeys;
 import io.craton.hsm.core.attest.AttestationKeys.Key;
@@ -102,6 +103,11 @@ public final class AttestationService {
     /** Blank below the feature's level. */
     public AttestationKeys keys() throws UnavailableException {
         return Feature.KEY_ATTESTATION.isIn(level.get()) ? state.read(TIMEOUT) : AttestationKeys.BLANK;
+    }
+
+    /** The PEM chain of the active key, or an empty text. For polling: it costs no message while nothing changes. */
+    public String followChain(Duration timeout) throws UnavailableException {
+        return Feature.KEY_ATTESTATION.isIn(level.get()) ? state.follow(timeout).chain() : "";
     }
 
     public Instant now() {
@@ -201,7 +207,7 @@ public final class AttestationService {
      */
     public String signDocument(String type, byte[] document) throws AttestationException, UnavailableException {
         ObjectNode claims = JsonNodeFactory.instance.objectNode();
-        claims.putObject("document").put("sha256", StatementFormat.digest(document));
+        claims.putObject("document").put("sha256", Sha256.hex(document));
         return sign(type, Optional.empty(), claims).pem();
     }
 
@@ -228,7 +234,7 @@ public final class AttestationService {
         return new Statement(
                 PemText.of("CERTIFICATE", statement)
                         + CertificatesPem.write(chain.subList(0, Math.max(1, chain.size() - 1))),
-                StatementFormat.digest(statement));
+                Sha256.hex(statement));
     }
 
     /** When the first certificate of a chain expires. */

@@ -149,6 +149,7 @@ public final class AlertMonitor implements AutoCloseable {
 
         isMetaLeader = leadsMeta(cluster);
         Optional<DiskSpace> space = disk.measure();
+        available.flatMap(_ -> node.attestation()).ifPresent(expiry::refresh);
         tracker.update(findings(cluster, space, now, nanos), exchange.startTimes(), now, nanos);
         List<String> members = nodes.stream().map(NodeAnswer::node).toList();
         node.alerts()

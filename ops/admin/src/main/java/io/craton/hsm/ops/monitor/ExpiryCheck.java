@@ -1,9 +1,12 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.RevocationList;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,15 +24,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks when this node's certificates, CAs and revocation lists expire. Parses a file only when it has changed. Not
- * thread-safe.
+ * Checks when this node's certificates, CAs and revocation lists expire, and the chain of the attestation key. Parses
+ * each only when it has changed. Not thread-safe.
  */
 final class ExpiryCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryCheck.class);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private record Validity(String what, Instant begin, Instant end) {}
 
@@ -39,6 +46,7 @@ final class ExpiryCheck {
     private final Set<Path> files = new LinkedHashSet<>();
     private final Set<Path> lists = new LinkedHashSet<>();
     private final Map<Path, Parsed> parsed = new HashMap<>();
+    private Parsed attestation = new Parsed("", List.of());
 
     ExpiryCheck(NodeConfiguration configuration) {
         this.node = configuration.node().name();
@@ -60,23 +68,53 @@ final class ExpiryCheck {
     List<Finding> check(Instant now) {
         List<Finding> found = new ArrayList<>();
         for (Path file : files) {
-            validities(file).forEach(validity -> check(file, validity, now).ifPresent(found::add));
+            for (Validity validity : validities(file)) {
+                check(
+                                validity,
+                                file.toString(),
+                                now,
+                                (kind, detail) -> Finding.local(kind, file.getFileName() + " on " + node, detail))
+                        .ifPresent(found::add);
+            }
+        }
+        for (Validity validity : attestation.validities()) {
+            check(
+                            validity,
+                            "the chain of the attestation key",
+                            now,
+                            (kind, detail) -> Finding.shared(kind, "attestation key", detail))
+                    .ifPresent(found::add);
         }
         return found;
     }
 
+    /** Reads the chain of the attestation key. If that fails, the last one is checked. */
+    void refresh(AttestationService service) {
+        try {
+            attestationChain(service.followChain(TIMEOUT));
+        } catch (UnavailableException e) {
+            LOG.debug("cannot read the chain of the attestation key: {}", e.getMessage());
+        }
+    }
+
+    void attestationChain(String pem) {
+        if (!pem.equals(attestation.version())) {
+            attestation = new Parsed(pem, pem.isEmpty() ? List.of() : ofCertificates(CertificatesPem.read(pem)));
+        }
+    }
+
     /** Short-lived files are renewed automatically, so the notice is at most a quarter of their lifetime. */
-    private Optional<Finding> check(Path file, Validity validity, Instant now) {
+    private Optional<Finding> check(
+            Validity validity, String place, Instant now, BiFunction<AlertKind, String, Finding> finding) {
         Instant end = validity.end();
         Duration quarter = Duration.between(validity.begin(), end).dividedBy(4);
         if (now.isBefore(end.minus(quarter.compareTo(notice) < 0 ? quarter : notice))) {
             return Optional.empty();
         }
         boolean isValid = now.isBefore(end);
-        return Optional.of(Finding.local(
+        return Optional.of(finding.apply(
                 isValid ? AlertKind.CERTIFICATE_EXPIRING : AlertKind.CERTIFICATE_EXPIRED,
-                file.getFileName() + " on " + node,
-                validity.what() + " in " + file + (isValid ? " expires at " : " expired at ") + end + "."));
+                validity.what() + " in " + place + (isValid ? " expires at " : " expired at ") + end + "."));
     }
 
     /** If a file becomes unreadable, the node continues to use its former content, so that is what is checked. */
@@ -86,7 +124,8 @@ final class ExpiryCheck {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             String version = attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();
             if (!version.equals(known.version())) {
-                known = new Parsed(version, lists.contains(file) ? ofList(file) : ofCertificates(file));
+                known = new Parsed(
+                        version, lists.contains(file) ? ofList(file) : ofCertificates(PemFiles.certificates(file)));
                 parsed.put(file, known);
             }
         } catch (IOException | GeneralSecurityException | TlsFilesException e) {
@@ -95,8 +134,8 @@ final class ExpiryCheck {
         return known.validities();
     }
 
-    private static List<Validity> ofCertificates(Path file) {
-        return PemFiles.certificates(file).stream()
+    private static List<Validity> ofCertificates(List<X509Certificate> certificates) {
+        return certificates.stream()
                 .map(it -> new Validity(
                         "The certificate " + it.getSubjectX500Principal().getName(),
                         it.getNotBefore().toInstant(),

@@ -6,6 +6,7 @@ import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,15 @@ class ExpiryCheckTest {
                 .anyMatch(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRED
                         && it.detail().contains("n1/node.pem expired at "))
                 .anyMatch(it -> it.detail().contains("operators.crl expires at "));
+
+        check.attestationChain(Files.readString(home.resolve("ca/ca.pem")));
+        assertThat(check.check(inDays(3619))).isEmpty();
+        assertThat(check.check(inDays(3621)))
+                .filteredOn(it -> it.subject().equals("attestation key"))
+                .singleElement()
+                .matches(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRING && !it.isLocal());
+        check.attestationChain("");
+        assertThat(check.check(inDays(3621))).hasSize(4);
     }
 
     private static Instant inDays(int days) {
