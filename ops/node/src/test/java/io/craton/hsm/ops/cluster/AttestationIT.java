@@ -11,9 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +39,7 @@ class AttestationIT {
         admin = AdminProgram.demo(cluster, directory);
         awaitLevel(admin);
         Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
-        output = shell(blocks("docs/operate/attestation.md", "") + "echo -n \"$nonce\" > nonce");
+        output = shell(DocumentedPage.commands("docs/operate/attestation.md") + "echo -n \"$nonce\" > nonce");
         nonce = Files.readString(directory.resolve("nonce"));
     }
 
@@ -105,7 +102,9 @@ class AttestationIT {
     void theExampleInPythonVerifiesAStatement() throws IOException {
         assumeTrue(shell("/usr/bin/python3 -c 'import cryptography; print(\"found\")' 2>&1 || true")
                 .startsWith("found"));
-        Files.writeString(directory.resolve("verify.py"), blocks("docs/reference/attestation-format.md", "python"));
+        Files.writeString(
+                directory.resolve("verify.py"),
+                DocumentedPage.blocks("docs/reference/attestation-format.md", "python"));
         String command = "/usr/bin/python3 verify.py ca.pem statement.pem release.csr ";
 
         assertThat(shell(command + nonce)).contains("never extractable");
@@ -114,7 +113,7 @@ class AttestationIT {
 
     @Test
     void everyCommandOfThePageOnTransferWorks() throws IOException {
-        assertThat(shell(blocks("docs/operate/key-transfer.md", "")))
+        assertThat(shell(DocumentedPage.blocks("docs/operate/key-transfer.md", "")))
                 .contains("Imported the key \"invoices\"", "Token \"standby\" has the key");
     }
 
@@ -126,24 +125,7 @@ class AttestationIT {
         assertThat(ended.err()).contains(reason);
     }
 
-    private static String blocks(String page, String language) throws IOException {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(Repository.resolve(page)))
-                .results()
-                .map(block -> block.group(1))
-                .collect(Collectors.joining());
-    }
-
     private static String shell(String script) {
-        return cluster.run(
-                Map.of(
-                        "CRATON_HOME",
-                        cluster.home().toString(),
-                        "CRATON_ADMIN_CONFIG",
-                        directory.resolve("shell.conf").toString()),
-                DEADLINE,
-                "bash",
-                "-ec",
-                "cd '" + directory + "'\n" + script);
+        return DocumentedPage.shell(script, cluster, directory);
     }
 }

@@ -18,13 +18,30 @@ final class DocumentedPage {
     /** Runs the page in {@code directory} with the cluster's token, and returns the output. */
     static String run(String page, TestCluster cluster, Path directory) throws IOException {
         Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
-        String script = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```")
+        return shell(commands(page).replace("$CRATON_TOKEN", cluster.token()), cluster, directory);
+    }
+
+    /** @param page a path in the repository */
+    static String commands(String page) throws IOException {
+        return blocks(page, "", "");
+    }
+
+    /** The blocks in a language, or without one, including those that are indented in lists. */
+    static String blocks(String page, String language) throws IOException {
+        return blocks(page, language, " *");
+    }
+
+    private static String blocks(String page, String language, String indentation) throws IOException {
+        return Pattern.compile("(?ms)^" + indentation + "```(\\w*)\n(.*?)^" + indentation + "```")
                 .matcher(Files.readString(Repository.resolve(page)))
                 .results()
-                .filter(block -> block.group(1).isEmpty())
+                .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2))
-                .collect(Collectors.joining())
-                .replace("$CRATON_TOKEN", cluster.token());
+                .collect(Collectors.joining());
+    }
+
+    /** Runs a script in {@code directory} until a command fails, and returns the output. */
+    static String shell(String script, TestCluster cluster, Path directory) {
         return cluster.run(
                 Map.of(
                         "CRATON_HOME",

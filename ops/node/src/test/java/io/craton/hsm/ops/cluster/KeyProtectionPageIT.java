@@ -6,10 +6,6 @@ import io.craton.hsm.core.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,25 +18,11 @@ class KeyProtectionPageIT {
     @Test
     void everyCommandOfThePageWorks(@TempDir Path directory) throws IOException {
         Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
-        String script = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```")
-                .matcher(Files.readString(Repository.resolve("docs/operate/cluster-key-protection.md")))
-                .results()
-                .filter(block -> block.group(1).isEmpty())
-                .map(block -> block.group(2))
-                .collect(Collectors.joining());
+        String script = DocumentedPage.commands("docs/operate/cluster-key-protection.md");
         try (TestCluster cluster = TestCluster.up(1)) {
             ProtectedClusterIT.awaitLevel(AdminProgram.demo(cluster, directory));
 
-            String output = cluster.run(
-                    Map.of(
-                            "CRATON_HOME",
-                            cluster.home().toString(),
-                            "CRATON_ADMIN_CONFIG",
-                            directory.resolve("shell.conf").toString()),
-                    Duration.ofMinutes(6),
-                    "bash",
-                    "-ec",
-                    "exec 2>&1; cd '" + directory + "'\n" + script);
+            String output = DocumentedPage.shell("exec 2>&1\n" + script, cluster, directory);
 
             assertThat(output)
                     .contains(

@@ -3,15 +3,12 @@ package io.craton.hsm.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.core.Repository;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +37,8 @@ class KeyRotationIT {
         AdminProgram admin = AdminProgram.demo(cluster, directory);
         StringBuilder output = new StringBuilder();
 
-        for (String command : (commands("key-rotation.md") + commands("key-inventory.md"))
+        for (String command : (DocumentedPage.commands("docs/operate/key-rotation.md")
+                        + DocumentedPage.commands("docs/operate/key-inventory.md"))
                 .lines()
                 .toList()) {
             output.append(run(cluster, admin, command));
@@ -123,14 +121,6 @@ class KeyRotationIT {
         return ClientCommand.of(cluster, "env", "TOKEN=" + cluster.token(), "PIN_FILE=" + cluster.pinFile())
                 .and("bash", "-ec", "cd '" + directory + "'\n" + script)
                 .run();
-    }
-
-    private static String commands(String page) throws IOException {
-        return Pattern.compile("(?s)```\n(.*?)```")
-                .matcher(Files.readString(Repository.resolve("docs/operate/" + page)))
-                .results()
-                .map(block -> block.group(1))
-                .collect(Collectors.joining());
     }
 
     private static String login(TestCluster cluster) {

@@ -3,15 +3,12 @@ package io.craton.hsm.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.core.Repository;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,24 +26,8 @@ class KeysIT {
     @Test
     void everyCommandOfThePageWorks() throws IOException {
         TestCluster cluster = TestCluster.shared().withOwnToken("keys-page");
-        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
-        String script = Pattern.compile("(?s)```\n(.*?)```")
-                .matcher(Files.readString(Repository.resolve("docs/operate/keys.md")))
-                .results()
-                .map(block -> block.group(1))
-                .collect(Collectors.joining())
-                .replace("$CRATON_TOKEN", cluster.token());
 
-        String output = cluster.run(
-                Map.of(
-                        "CRATON_HOME",
-                        cluster.home().toString(),
-                        "CRATON_ADMIN_CONFIG",
-                        directory.resolve("shell.conf").toString()),
-                Duration.ofMinutes(6),
-                "bash",
-                "-ec",
-                "cd '" + directory + "'\n" + script);
+        String output = DocumentedPage.run("docs/operate/keys.md", cluster, directory);
 
         assertThat(output).contains("BEGIN CERTIFICATE", "by certificate:demo", "Key destroyed");
         assertThat(directory.resolve("shop.pub")).content().startsWith("-----BEGIN PUBLIC KEY-----");

@@ -32,8 +32,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,7 +117,8 @@ class MigrationIT {
         Map<String, String> environment = new HashMap<>(old.environment());
         environment.put("CRATON_HOME", cluster.home().toString());
         environment.put("CRATON_ADMIN_CONFIG", directory.resolve("shell.conf").toString());
-        String script = (commands("migrating.md") + commands("import-export.md"))
+        String script = (DocumentedPage.commands("docs/operate/migrating.md")
+                        + DocumentedPage.commands("docs/operate/import-export.md"))
                 .replace("$CRATON_TOKEN", cluster.token())
                 .replace("/var/lib/softhsm/tokens", old.tokens().toString());
 
@@ -130,15 +129,6 @@ class MigrationIT {
                 .contains("Can be imported:     2", "Imported:            2", "it is not extractable")
                 .contains("would create 3 objects", "friendlyName: mail");
         assertThat(directory.resolve("chain.pem")).hasSameTextualContentAs(directory.resolve("mail.pem"));
-    }
-
-    private static String commands(String page) throws IOException {
-        return Pattern.compile("(?s)```(\\w*)\n(.*?)```")
-                .matcher(Files.readString(Repository.resolve("docs/operate/" + page)))
-                .results()
-                .filter(block -> block.group(1).isEmpty())
-                .map(block -> block.group(2))
-                .collect(Collectors.joining());
     }
 
     private SoftHsm source() throws IOException, InterruptedException {
