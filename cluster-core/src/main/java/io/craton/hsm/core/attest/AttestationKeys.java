@@ -1,6 +1,7 @@
 package io.craton.hsm.core.attest;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.SmallRecord;
 import java.io.DataInputStream;
@@ -30,7 +31,7 @@ public record AttestationKeys(Optional<Key> active, String chain, Optional<Key> 
      */
     public record Key(Octets publicKey, Octets sealed) {
         public String fingerprint() {
-            return StatementFormat.digest(publicKey.toByteArray());
+            return Sha256.hex(publicKey.toByteArray());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.craton.hsm.core.attest;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.Extensions;
@@ -12,7 +11,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
@@ -98,10 +96,5 @@ public final class StatementFormat {
         } catch (Der.MalformedException e) {
             return Optional.empty();
         }
-    }
-
-    /** The SHA-256 of a public key, a statement or a document, in hexadecimal. */
-    public static String digest(byte[] content) {
-        return HexFormat.of().formatHex(Sha256.newDigest().digest(content));
     }
 }

@@ -5,8 +5,10 @@ import io.craton.hsm.core.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * One share of a secret. Close it to wipe its value. Not thread-safe.
@@ -39,6 +41,26 @@ public final class Share implements AutoCloseable {
         this.threshold = threshold;
         this.number = number;
         this.value = value;
+    }
+
+    /** Parses shares that are separated by commas. The caller wipes {@code text} and closes the shares. */
+    public static List<Share> parseList(byte[] text) throws InvalidShareException {
+        List<Share> shares = new ArrayList<>();
+        for (int from = 0, at = 0; at <= text.length; at++) {
+            if (at == text.length || text[at] == ',') {
+                byte[] one = Arrays.copyOfRange(text, from, at);
+                try {
+                    shares.add(parse(one));
+                } catch (InvalidShareException e) {
+                    shares.forEach(Share::close);
+                    throw e;
+                } finally {
+                    wipe(one);
+                }
+                from = at + 1;
+            }
+        }
+        return shares;
     }
 
     /** Parses the text form. The caller wipes {@code text}. */

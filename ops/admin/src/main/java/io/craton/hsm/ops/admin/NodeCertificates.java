@@ -2,15 +2,14 @@ package io.craton.hsm.ops.admin;
 
 import io.craton.hsm.actors.admin.NodeDescription.Certificate;
 import io.craton.hsm.actors.admin.NodeDescription.RefusedFiles;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.core.tls.TlsMaterial;
 import io.craton.hsm.core.tls.TlsUse;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -92,7 +91,7 @@ public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, 
 
     private static String fingerprint(X509Certificate certificate) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
+            return Sha256.hex(certificate.getEncoded());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot compute the certificate's fingerprint", e);
         }

@@ -15,7 +15,6 @@ import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.ops.api.MigrationResource.MigratedObject;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -225,7 +224,7 @@ final class BatchImport implements AutoCloseable {
     private static String check(Attributes object) {
         return object.bytes(AttributeType.PUBLIC_KEY_INFO)
                 .filter(info -> !info.isEmpty())
-                .map(info -> HexFormat.of().formatHex(Sha256.newDigest().digest(info.toByteArray())))
+                .map(info -> Sha256.hex(info.toByteArray()))
                 .orElseGet(() -> object.bytes(AttributeType.CHECK_VALUE)
                         .orElse(Octets.EMPTY)
                         .toHex());

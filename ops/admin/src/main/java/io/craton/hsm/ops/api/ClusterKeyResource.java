@@ -104,11 +104,7 @@ final class ClusterKeyResource {
     }
 
     private static RouteResult<Keys> begin(KeyReplacement replacement) throws UnavailableException {
-        return replacement.isPossible()
-                ? after(replacement.begin(), replacement)
-                : RouteResult.refused(
-                        ProblemKind.CONFLICT,
-                        "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
+        return replacement.isPossible() ? after(replacement.begin(), replacement) : RouteResult.upgradeRequired();
     }
 
     private static RouteResult<Keys> after(Decision decision, KeyReplacement replacement) throws UnavailableException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.actors.admin.KeyLimitService;
 import io.craton.hsm.actors.admin.ObjectSummary;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.attest.StatementFormat;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.MerkleHash;
@@ -73,7 +74,7 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
                 .put("algorithm", KeyEntry.algorithm(attributes.keyType().orElseThrow(), attributes));
         attributes
                 .bytes(AttributeType.PUBLIC_KEY_INFO)
-                .ifPresent(info -> about.put("fingerprint", StatementFormat.digest(info.toByteArray())));
+                .ifPresent(info -> about.put("fingerprint", Sha256.hex(info.toByteArray())));
     }
 
     /** CKA_LOCAL is also true for a key from a password, whose value anyone with the password can compute. */

@@ -11,7 +11,6 @@ import io.craton.hsm.crypto.keyfile.KeyFile;
 import io.craton.hsm.crypto.keyfile.KeyFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -174,8 +173,7 @@ final class KeyImportResource {
         }
         if (entry.objectClass() == ObjectClass.PUBLIC_KEY) {
             Octets info = object.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
-            return "a public key (SHA-256 "
-                    + HexFormat.of().formatHex(Sha256.newDigest().digest(info.toByteArray())) + ")";
+            return "a public key (SHA-256 " + Sha256.hex(info.toByteArray()) + ")";
         }
         return "a " + ObjectView.word(entry.objectClass()).replace('-', ' ') + " ("
                 + KeyEntry.algorithm(object.keyType().orElseThrow(), object)

@@ -180,9 +180,7 @@ final class KeyProtectionResource {
     /** Refuses a method that the cluster or this node cannot use. */
     static RouteResult<Route.Done> usable(KeyProtectionService service, ProtectionMethod method) {
         if (!service.isPossible()) {
-            return RouteResult.refused(
-                    ProblemKind.CONFLICT,
-                    "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
+            return RouteResult.upgradeRequired();
         }
         Optional<String> obstacle = service.obstacle(method);
         if (obstacle.isPresent()) {
@@ -230,24 +228,11 @@ final class KeyProtectionResource {
             text = secret.withBytes(byte[]::clone);
         }
         try {
-            for (int from = 0, at = 0; at <= text.length; at++) {
-                if (at == text.length || text[at] == ',') {
-                    shares.add(parse(Arrays.copyOfRange(text, from, at)));
-                    from = at + 1;
-                }
-            }
+            shares.addAll(Share.parseList(text));
             return KeyLocks.withShares(set, shares);
         } finally {
             Arrays.fill(text, (byte) 0);
             shares.forEach(Share::close);
-        }
-    }
-
-    private static Share parse(byte[] text) throws InvalidShareException {
-        try {
-            return Share.parse(text);
-        } finally {
-            Arrays.fill(text, (byte) 0);
         }
     }
 

@@ -119,11 +119,7 @@ final class OperatorCertificateResource {
             if (service.isEmpty()) {
                 return ServingNode.unavailable();
             }
-            return service.get().certificates().isEnabled()
-                    ? work.with(service.get())
-                    : RouteResult.refused(
-                            ProblemKind.CONFLICT,
-                            "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
+            return service.get().certificates().isEnabled() ? work.with(service.get()) : RouteResult.upgradeRequired();
         } catch (UnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
         }

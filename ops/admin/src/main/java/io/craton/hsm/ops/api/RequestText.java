@@ -13,7 +13,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,9 +105,7 @@ record RequestText(String shown, List<Pin> secrets) {
     }
 
     static String digest(Object text) {
-        return "sha256:"
-                + HexFormat.of()
-                        .formatHex(Sha256.newDigest().digest(text.toString().getBytes(StandardCharsets.UTF_8)));
+        return "sha256:" + Sha256.hex(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static @Nullable Object value(RecordComponent component, Record request) {

@@ -111,9 +111,7 @@ final class RotationResource {
         return node.rotation()
                 .map(service -> service.isAvailable()
                         ? RouteResult.of(service)
-                        : RouteResult.<RotationService>refused(
-                                ProblemKind.CONFLICT,
-                                "The cluster does not support this yet. Run 'craton-admin cluster upgrade'."))
+                        : RouteResult.<RotationService>upgradeRequired())
                 .orElseGet(ServingNode::unavailable);
     }
 

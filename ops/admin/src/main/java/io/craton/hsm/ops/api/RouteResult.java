@@ -44,6 +44,13 @@ public sealed interface RouteResult<R> {
         return new Refused<>(Problem.of(kind, detail));
     }
 
+    /** Refuses an operation whose feature is above the cluster's level. */
+    static <R> RouteResult<R> upgradeRequired() {
+        return refused(
+                ProblemKind.CONFLICT,
+                "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
+    }
+
     static <T, R> RouteResult<R> of(Outcome<T> outcome, Function<? super T, ? extends R> view) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> new Value<>(view.apply(value));

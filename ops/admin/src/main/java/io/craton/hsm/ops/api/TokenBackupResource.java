@@ -93,13 +93,7 @@ final class TokenBackupResource {
     /** The service, if the cluster's level has it. */
     static RouteResult<TokenBackups> service(NodeAccess node) {
         return ServingNode.admin(
-                node,
-                _ -> node.tokenBackups()
-                        .map(RouteResult::of)
-                        .orElseGet(
-                                () -> RouteResult.refused(
-                                        ProblemKind.CONFLICT,
-                                        "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.")));
+                node, _ -> node.tokenBackups().map(RouteResult::of).orElseGet(RouteResult::upgradeRequired));
     }
 
     private static String describe(TokenWords token, TokenBackupRequest request) {

@@ -95,12 +95,7 @@ final class TokenResource {
             BiFunction<TokenWords, ApiCall<Q>, RouteResult<TokenChanged>> change,
             BiFunction<TokenWords, Q, String> words) {
         Function<ApiCall<Q>, RouteResult<TokenWords>> checked = call -> ServingNode.admin(
-                node,
-                admin -> admin.tokenManager().isAvailable()
-                        ? target.apply(call)
-                        : RouteResult.refused(
-                                ProblemKind.CONFLICT,
-                                "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first."));
+                node, admin -> admin.tokenManager().isAvailable() ? target.apply(call) : RouteResult.upgradeRequired());
         return new Route<>(
                         operation,
                         request,

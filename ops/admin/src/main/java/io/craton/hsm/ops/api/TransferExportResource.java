@@ -4,6 +4,7 @@ import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.attest.StatementFormat;
 import io.craton.hsm.core.attest.TransferFile;
@@ -164,7 +165,7 @@ final class TransferExportResource {
         return new KeyClaims(export.access(), export.key(), node.audit().cluster())
                 .of(StatementFormat.KEY_TRANSFER)
                 .then(claims -> {
-                    claims.putObject("document").put("sha256", StatementFormat.digest(file.encode()));
+                    claims.putObject("document").put("sha256", Sha256.hex(file.encode()));
                     return StatementResource.sign(node, StatementFormat.KEY_TRANSFER, export.key(), claims);
                 })
                 .then(signed -> RouteResult.of(signed.statement()));

@@ -7,6 +7,7 @@ import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.attest.AttestationException;
 import io.craton.hsm.core.attest.StatementFormat;
@@ -119,7 +120,7 @@ final class TransferImportResource {
                                 if (!claims.path("type").asText().equals(StatementFormat.KEY_TRANSFER)
                                         || !claims.at("/document/sha256")
                                                 .asText()
-                                                .equals(StatementFormat.digest(file.encode()))) {
+                                                .equals(Sha256.hex(file.encode()))) {
                                     throw new AttestationException("the statement is not about this transfer");
                                 }
                                 return RouteResult.of("token "
@@ -165,7 +166,7 @@ final class TransferImportResource {
                 .then(found -> found.entries().isEmpty()
                         ? RouteResult.refused(
                                 ProblemKind.CONFLICT,
-                                "The file is for the transport key " + StatementFormat.digest(publicKey.toByteArray())
+                                "The file is for the transport key " + Sha256.hex(publicKey.toByteArray())
                                         + ", which this token does not have.")
                         : RouteResult.of(found.entries().getFirst().object()));
     }

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.api;
 
 import io.craton.hsm.actors.admin.ObjectSummary;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.attest.StatementFormat;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.attest.TransferFile;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -75,7 +75,7 @@ final class TransportKeys {
     }
 
     static String fingerprint(Attributes key) {
-        return StatementFormat.digest(
+        return Sha256.hex(
                 key.bytes(AttributeType.PUBLIC_KEY_INFO).orElse(Octets.EMPTY).toByteArray());
     }
 }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.attest.AttestationException;
 import io.craton.hsm.core.attest.StatementFormat;
@@ -291,7 +292,7 @@ class AttestationTest {
 
         assertThat(StatementVerifier.verify(CertificatesPem.read(statement), trusted(), Instant.now())
                         .claims())
-                .contains("\"type\":\"ceremony-transcript\"", StatementFormat.digest(new byte[] {1}));
+                .contains("\"type\":\"ceremony-transcript\"", Sha256.hex(new byte[] {1}));
     }
 
     @Test

@@ -59,7 +59,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,7 +144,7 @@ class TokenBackupTest {
     }
 
     private Reply restore(byte[] file, SlotId slot, Map<String, Object> fields) {
-        String digest = HexFormat.of().formatHex(Sha256.newDigest().digest(file));
+        String digest = Sha256.hex(file);
         for (int at = 0; at < file.length; at += 12_000) {
             String data = Base64.getEncoder()
                     .encodeToString(Arrays.copyOfRange(file, at, Math.min(file.length, at + 12_000)));

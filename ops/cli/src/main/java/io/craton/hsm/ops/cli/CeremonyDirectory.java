@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.ops.cli.CeremonyPlan.Custodian;
@@ -65,7 +66,7 @@ final class CeremonyDirectory {
             Custodian custodian = plan.custodians().get(share.number() - 1);
             byte[] file = ShareEnvelope.seal(share, custodian.key()).pem().getBytes(StandardCharsets.US_ASCII);
             PrivateFile.replace(directory.resolve(custodian.name() + SHARE), file);
-            deliveries.add(new Delivery(custodian, share, CeremonyPlan.digest(file)));
+            deliveries.add(new Delivery(custodian, share, Sha256.hex(file)));
         }
     }
 

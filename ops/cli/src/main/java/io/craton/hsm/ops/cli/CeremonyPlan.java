@@ -9,6 +9,7 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -22,11 +23,8 @@ import java.security.PublicKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /**
  * The declarative file of a key ceremony ({@code docs/operate/key-ceremonies.md}).
@@ -45,12 +43,11 @@ record CeremonyPlan(
     private static final int MAX_BYTES = 64 * 1024;
     private static final int MAX_TEXT = 100;
     private static final int MAX_WITNESSES = 16;
-    private static final Pattern PUBLIC_KEY = Pattern.compile("-----BEGIN PUBLIC KEY-----([^-]+)-----END ");
 
     record Custodian(String name, PublicKey key) {
         /** The SHA-256 digest of the public key in DER. */
         String fingerprint() {
-            return digest(key.getEncoded());
+            return Sha256.hex(key.getEncoded());
         }
     }
 
@@ -71,7 +68,7 @@ record CeremonyPlan(
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .build()
                     .readTree(bytes);
-            return of(plan, file, digest(bytes));
+            return of(plan, file, Sha256.hex(bytes));
         } catch (JsonProcessingException e) {
             throw new CliException(
                     ExitCode.USAGE,
@@ -140,10 +137,10 @@ record CeremonyPlan(
 
     /** Reads a public key or a certificate, and checks that a share can be encrypted to it. */
     private static PublicKey publicKey(Path file) throws InvalidPlanException, IOException {
-        Matcher pem = PUBLIC_KEY.matcher(new String(bytes(file), StandardCharsets.ISO_8859_1));
+        Optional<byte[]> der = PemText.read("PUBLIC KEY", new String(bytes(file), StandardCharsets.ISO_8859_1));
         try {
-            PublicKey key = pem.find()
-                    ? decode(Base64.getMimeDecoder().decode(pem.group(1)))
+            PublicKey key = der.isPresent()
+                    ? decode(der.get())
                     : PemFiles.certificates(file).getFirst().getPublicKey();
             if (!ShareEnvelope.KEY_TYPES.contains(key.getAlgorithm())) {
                 throw new InvalidKeySpecException("it is for signatures only");
@@ -193,9 +190,5 @@ record CeremonyPlan(
             }
             return bytes;
         }
-    }
-
-    static String digest(byte[] bytes) {
-        return HexFormat.of().formatHex(Sha256.newDigest().digest(bytes));
     }
 }

@@ -8,14 +8,10 @@ import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -87,13 +83,11 @@ final class InputFiles {
 
     /** The SHA-256 of a file of any size, in hexadecimal. */
     static String digest(Path file) throws CliException {
-        MessageDigest digest = Sha256.newDigest();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-            in.transferTo(OutputStream.nullOutputStream());
+        try {
+            return Sha256.hex(file);
         } catch (IOException e) {
             throw unreadable(file, e);
         }
-        return HexFormat.of().formatHex(digest.digest());
     }
 
     private static CliException unreadable(Path file, IOException failure) {

@@ -93,8 +93,7 @@ final class KeyExportCommand extends AdminCommand {
                     }
                 }
             }
-            KeyImportCommand.add(
-                    body, "password", SecretSource.readNew(passwordFile, "Password of the file", "--password-file"));
+            body.take("password", SecretSource.readNew(passwordFile, "Password of the file", "--password-file"));
             return client.send(AdminOperation.KEY_EXPORT, body, session, handle);
         }
     }

@@ -92,27 +92,21 @@ final class KeyImportCommand extends AdminCommand {
             if (!e.hasKind("password-needed")) {
                 throw e;
             }
-            add(body, "password", SecretSource.read(null, "Password of the file", "--password-file"));
+            body.take("password", SecretSource.read(null, "Password of the file", "--password-file"));
             return client.send(operation, body, session);
         }
     }
 
     private void addSecrets(RequestBody body) throws CliException {
         if (passwordFile != null) {
-            add(body, "password", SecretSource.read(passwordFile, "Password of the file", "--password-file"));
+            body.take("password", SecretSource.read(passwordFile, "Password of the file", "--password-file"));
         }
         if (keyPasswordFile != null) {
-            add(body, "keyPassword", SecretSource.read(keyPasswordFile, "Password of the keys", "--key-password-file"));
+            body.take("keyPassword", SecretSource.read(keyPasswordFile, "Password of the keys", "--key-password-file"));
         }
         byte[] content = read();
         body.base64("file", content);
         Arrays.fill(content, (byte) 0);
-    }
-
-    /** Wipes {@code secret}. */
-    static void add(RequestBody body, String field, char[] secret) {
-        body.secret(field, secret);
-        Arrays.fill(secret, '\0');
     }
 
     private byte[] read() throws CliException {

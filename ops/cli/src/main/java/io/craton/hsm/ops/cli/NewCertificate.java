@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.naming.ldap.Rdn;
@@ -103,7 +102,7 @@ final class NewCertificate {
         }
         PrivateFile.replace(files.get(1), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
         PrivateFile.replace(files.getFirst(), pem("CERTIFICATE", certificate));
-        return new Written(files, HexFormat.of().formatHex(Sha256.newDigest().digest(certificate)));
+        return new Written(files, Sha256.hex(certificate));
     }
 
     private static byte[] pem(String label, byte[] der) {

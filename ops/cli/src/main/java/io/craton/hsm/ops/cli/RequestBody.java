@@ -44,6 +44,15 @@ final class RequestBody implements AutoCloseable {
         return quoted(value);
     }
 
+    /** Adds a secret, and wipes {@code value}. */
+    RequestBody take(String field, char[] value) {
+        try {
+            return secret(field, value);
+        } finally {
+            Arrays.fill(value, '\0');
+        }
+    }
+
     /** The caller keeps ownership of {@code text} and must wipe it. */
     RequestBody ascii(String field, byte[] text) {
         CharBuffer characters = StandardCharsets.US_ASCII.decode(ByteBuffer.wrap(text));

@@ -16,11 +16,8 @@ import java.security.PublicKey;
 import java.security.interfaces.RSAKey;
 import java.security.spec.MGF1ParameterSpec;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.KEM;
 import javax.crypto.SecretKey;
@@ -40,7 +37,6 @@ record ShareEnvelope(String keyType, Octets content) {
     static final List<String> KEY_TYPES = List.of("RSA", "EC", "XDH", "ML-KEM");
 
     private static final String LABEL = "CRATON SHARE FOR ";
-    private static final Pattern PEM = Pattern.compile("-----BEGIN " + LABEL + "([A-Z-]+?)-----([^-]+)-----END ");
     private static final int MIN_RSA_BITS = 2048;
     private static final int AES_KEY_BYTES = 32;
     private static final int CODE_BYTES = 8;
@@ -115,12 +111,13 @@ record ShareEnvelope(String keyType, Octets content) {
 
     /** @throws IllegalArgumentException if the text is not the result of {@link #pem} */
     static ShareEnvelope parse(String pem) {
-        Matcher block = PEM.matcher(pem);
-        if (!block.find() || !KEY_TYPES.contains(block.group(1))) {
-            throw new IllegalArgumentException("not an encrypted share");
-        }
-        return new ShareEnvelope(
-                block.group(1), Octets.wrap(Base64.getMimeDecoder().decode(block.group(2))));
+        return KEY_TYPES.stream()
+                .flatMap(type ->
+                        PemText.read(LABEL + type, pem)
+                                .map(content -> new ShareEnvelope(type, Octets.wrap(content)))
+                                .stream())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("not an encrypted share"));
     }
 
     /** A code that shows possession of the share without revealing it. */

@@ -64,6 +64,11 @@ final class StatementText {
                 ClusterText.joined(key.path("usages"))
                         + (key.path("modifiable").asBoolean() ? " (can be changed)" : ""));
         add("State", key.path("state").asText());
+        limits(key);
+        creation(key.path("created"));
+    }
+
+    private void limits(JsonNode key) {
         key.path("limits")
                 .forEach(limit -> add(
                         "Limit",
@@ -74,7 +79,9 @@ final class StatementText {
         if (key.has("oneTimeKeys")) {
             add("Limit", key.at("/oneTimeKeys/max").asText() + " one-time keys" + counts(key.path("oneTimeKeys")));
         }
-        JsonNode created = key.path("created");
+    }
+
+    private void creation(JsonNode created) {
         if (created.has("time")) {
             JsonNode record = created.path("auditRecord");
             add(

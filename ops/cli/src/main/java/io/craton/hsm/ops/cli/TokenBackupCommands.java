@@ -10,16 +10,12 @@ import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -76,13 +72,10 @@ final class TokenBackupCommands {
             int slot = token.slot(client);
             ObjectNode made;
             try (RequestBody body = new RequestBody()) {
-                TokenCommands.add(body, "soPin", SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));
-                TokenCommands.add(body, "userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
+                body.take("soPin", SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));
+                body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
                 if (shares == 0) {
-                    TokenCommands.add(
-                            body,
-                            "passphrase",
-                            SecretSource.readNew(passphraseFile, "Passphrase", "--passphrase-file"));
+                    body.take("passphrase", SecretSource.readNew(passphraseFile, "Passphrase", "--passphrase-file"));
                 } else {
                     body.put("threshold", threshold).put("shares", shares);
                 }
@@ -188,7 +181,7 @@ final class TokenBackupCommands {
             AdminClient client = client().patient();
             int target = slot == null ? firstEmptySlot(client) : slot;
             try (RequestBody body = new RequestBody()) {
-                String digest = digest();
+                String digest = Sha256.hex(file);
                 addSecret(body.put("digest", digest));
                 pins.addTo(body);
                 if (label != null) {
@@ -215,8 +208,7 @@ final class TokenBackupCommands {
 
         private void addSecret(RequestBody body) throws CliException {
             if (shareFiles.isEmpty()) {
-                TokenCommands.add(
-                        body, "passphrase", SecretSource.read(passphraseFile, "Passphrase", "--passphrase-file"));
+                body.take("passphrase", SecretSource.read(passphraseFile, "Passphrase", "--passphrase-file"));
                 return;
             }
             CharBuffer all = CharBuffer.allocate(shareFiles.size() * (Share.MAX_TEXT_BYTES + 1));
@@ -226,18 +218,10 @@ final class TokenBackupCommands {
                     all.put(share).put(',');
                     Arrays.fill(share, '\0');
                 }
-                TokenCommands.add(body, "shares", Arrays.copyOf(all.array(), all.position() - 1));
+                body.take("shares", Arrays.copyOf(all.array(), all.position() - 1));
             } finally {
                 Arrays.fill(all.array(), '\0');
             }
-        }
-
-        private String digest() throws IOException {
-            MessageDigest digest = Sha256.newDigest();
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-                in.transferTo(OutputStream.nullOutputStream());
-            }
-            return HexFormat.of().formatHex(digest.digest());
         }
 
         private void upload(AdminClient client, String digest) throws IOException, CliException {

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,15 +39,9 @@ final class TokenCommands {
         private @Nullable String userPinFile;
 
         void addTo(RequestBody body) throws CliException {
-            add(body, "soPin", SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
-            add(body, "userPin", SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"));
+            body.take("soPin", SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
+            body.take("userPin", SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"));
         }
-    }
-
-    /** Wipes {@code pin}. */
-    static void add(RequestBody body, String field, char[] pin) {
-        body.secret(field, pin);
-        Arrays.fill(pin, '\0');
     }
 
     @Command(name = "list")
@@ -187,8 +180,7 @@ final class TokenCommands {
                 confirmation.require(() -> TokenText.holds(found) + " This destroys all its objects and its user PIN.");
             }
             try (RequestBody body = new RequestBody().put("label", label)) {
-                add(
-                        body,
+                body.take(
                         "soPin",
                         exists
                                 ? SecretSource.read(soPinFile, "SO PIN", "--so-pin-file")

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.attest.StatementFormat;
 import io.craton.hsm.core.tls.CertificatesPem;
@@ -129,7 +130,7 @@ final class TransferCommands {
             try (RequestBody body = new RequestBody()
                     .put("label", label)
                     .put("publicKey", PemText.of("PUBLIC KEY", key))
-                    .put("fingerprint", fingerprint == null ? StatementFormat.digest(key) : fingerprint)) {
+                    .put("fingerprint", fingerprint == null ? Sha256.hex(key) : fingerprint)) {
                 JsonNode trusted = trust(client, token.slot(client), soPinFile, body);
                 return done(
                         trusted,

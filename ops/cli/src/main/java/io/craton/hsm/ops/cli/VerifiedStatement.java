@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.attest.AttestationException;
 import io.craton.hsm.core.attest.StatementFormat;
 import io.craton.hsm.core.attest.StatementVerifier;
@@ -45,7 +46,7 @@ record VerifiedStatement(JsonNode claims, Octets publicKey, X509Certificate sign
 
     void requireKey(Octets expected) throws CliException {
         check(
-                StatementFormat.digest(expected.toByteArray())
+                Sha256.hex(expected.toByteArray())
                         .equals(claims.at("/key/fingerprint").textValue()),
                 "it is not about this public key");
     }

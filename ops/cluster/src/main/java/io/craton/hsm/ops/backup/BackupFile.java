@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -43,18 +42,9 @@ public final class BackupFile {
     static Map<String, String> digests(Path directory) throws IOException {
         Map<String, String> digests = new TreeMap<>();
         for (Path file : files(directory)) {
-            digests.put(directory.relativize(file).toString(), digest(file));
+            digests.put(directory.relativize(file).toString(), Sha256.hex(file));
         }
         return digests;
-    }
-
-    /** SHA-256, in hexadecimal. */
-    static String digest(Path file) throws IOException {
-        MessageDigest digest = Sha256.newDigest();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-            in.transferTo(OutputStream.nullOutputStream());
-        }
-        return HexFormat.of().formatHex(digest.digest());
     }
 
     /** Writes the backup atomically and durably, with mode 0600. */

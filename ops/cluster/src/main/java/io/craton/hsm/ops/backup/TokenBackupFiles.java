@@ -49,7 +49,7 @@ public final class TokenBackupFiles {
                 Files.delete(draft);
                 throw tooLarge();
             }
-            String digest = BackupFile.digest(draft);
+            String digest = Sha256.hex(draft);
             Directories.move(draft, file(operator, digest));
             return digest;
         } catch (IOException e) {
@@ -103,7 +103,7 @@ public final class TokenBackupFiles {
     public synchronized Taken take(String operator, String digest) throws BackupException {
         Path file = file(operator, digest);
         try {
-            if (!BackupFile.digest(file).equals(digest)) {
+            if (!Sha256.hex(file).equals(digest)) {
                 throw new BackupException("the upload is incomplete, or does not have this digest");
             }
             Path taken = directory.resolve("restoring-" + System.nanoTime());

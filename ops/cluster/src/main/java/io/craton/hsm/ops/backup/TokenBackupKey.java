@@ -105,12 +105,7 @@ public final class TokenBackupKey implements AutoCloseable {
         byte[] text = given.withBytes(byte[]::clone);
         List<Share> shares = new ArrayList<>();
         try {
-            for (int start = 0, end = 0; end <= text.length; end++) {
-                if (end == text.length || text[end] == ',') {
-                    shares.add(parse(Arrays.copyOfRange(text, start, end)));
-                    start = end + 1;
-                }
-            }
+            shares.addAll(Share.parseList(text));
             return DataKey.of(
                     crypto.secrets().take(ShareSet.decode(header.keySlot()).combine(shares)));
         } catch (InvalidShareException e) {
@@ -119,14 +114,6 @@ public final class TokenBackupKey implements AutoCloseable {
             throw BackupEnvelope.damaged();
         } finally {
             shares.forEach(Share::close);
-            Arrays.fill(text, (byte) 0);
-        }
-    }
-
-    private static Share parse(byte[] text) throws InvalidShareException {
-        try {
-            return Share.parse(text);
-        } finally {
             Arrays.fill(text, (byte) 0);
         }
     }

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -29,12 +30,8 @@ import io.craton.hsm.ops.audit.query.ProcessNames;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -145,22 +142,13 @@ final class NodeAudit implements AutoCloseable {
         Act act = Act.of(
                 "StartNode",
                 Act.detail("version", ProgramVersion.number()),
-                Act.detail("configuration", digest(configuration.file())),
+                Act.detail("configuration", Sha256.hex(configuration.file())),
                 Act.detail("key_uses", settings.keyUses()));
         if (!log.write(entry(act.with(marker.details()), AuditEntry.SUCCESS))) {
             throw new NodeStartException(
                     "the audit log in " + directory + " cannot be written; see the node log for the cause");
         }
         marker.update(settings.keyUses());
-    }
-
-    /** The SHA-256 of the configuration file. The file's content is not written to the audit log. */
-    private static String digest(Path file) throws IOException {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     private AuditEntry entry(Act act, String result) {

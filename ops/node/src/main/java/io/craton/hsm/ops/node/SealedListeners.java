@@ -38,15 +38,25 @@ final class SealedListeners {
                         configuration.self().actorPort()),
                 peers,
                 node));
-        if (configuration.admin().isEmpty()) {
-            return;
+        if (configuration.admin().isPresent()) {
+            UnsealService service = UnsealService.ofSealed(node, peers, trail);
+            startForOperators(configuration, certificates.admin().orElseThrow(), node, service, trail, started);
         }
-        NodeConfiguration.Admin admin = configuration.admin().get();
-        RenewableTls tls = certificates.admin().orElseThrow();
+    }
+
+    private static void startForOperators(
+            NodeConfiguration configuration,
+            RenewableTls tls,
+            SealedNode node,
+            UnsealService service,
+            OperatorTrail trail,
+            CloseStack started)
+            throws IOException {
+        NodeConfiguration.Admin admin = configuration.admin().orElseThrow();
         // Enrolled certificates are unknown while sealed. No route looks at a certificate, so none must fail a
         // handshake.
         tls.alsoTrust(_ -> true);
-        List<Route<?, ?>> routes = SealedApi.routes(UnsealService.ofSealed(node, peers, trail), node::waitingFor);
+        List<Route<?, ?>> routes = SealedApi.routes(service, node::waitingFor);
         Supplier<String> refusal =
                 () -> "Node " + configuration.node().name() + " is sealed: " + node.waitingFor() + ".";
         started.add(ApiListener.startSealed(

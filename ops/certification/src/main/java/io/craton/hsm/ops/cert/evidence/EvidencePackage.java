@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cert.evidence;
 
+import io.craton.hsm.core.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ public final class EvidencePackage {
     /** All files sorted by name, including the digest list in sha256sum format. */
     private Map<String, byte[]> complete() {
         String sums = files.entrySet().stream()
-                .map(file -> Sha256.of(file.getValue()) + "  " + file.getKey() + "\n")
+                .map(file -> Sha256.hex(file.getValue()) + "  " + file.getKey() + "\n")
                 .collect(Collectors.joining());
         Map<String, byte[]> complete = new TreeMap<>(files);
         complete.put(SUMS, sums.getBytes(StandardCharsets.UTF_8));

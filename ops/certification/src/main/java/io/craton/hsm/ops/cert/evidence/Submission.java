@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cert.evidence;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.Sha256;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,6 @@ public final class Submission {
     }
 
     private static Results results(String certificate, String summary, String file, byte[] text) {
-        return new Results(certificate + ". " + summary, Sha256.of(text), file, HASH);
+        return new Results(certificate + ". " + summary, Sha256.hex(text), file, HASH);
     }
 }

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.setup.join;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.typesafe.config.ConfigException;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Member;
@@ -132,7 +133,7 @@ final class JoinService {
         if (refusal.isPresent()) {
             return new Refused(refusal.get());
         }
-        Claim claim = new Claim(name, request.host(), Sha256.of(request.key().getEncoded()));
+        Claim claim = new Claim(name, request.host(), Sha256.hex(request.key().getEncoded()));
         TokenRecord claimed = store.save(token.claimed(claim, clock.instant().plus(TIME_TO_FINISH)));
         log.accept(request.token() + " is claimed for " + name + " at " + claim.host());
         return sendFiles(cluster, claimed, claim, request);

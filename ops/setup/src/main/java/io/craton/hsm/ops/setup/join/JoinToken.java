@@ -2,6 +2,7 @@ package io.craton.hsm.ops.setup.join;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -23,7 +24,7 @@ public record JoinToken(String id, String secret, String pin) {
 
     static JoinToken generate(X509Certificate authority) {
         return new JoinToken(
-                random(4), random(16), Sha256.of(authority.getPublicKey().getEncoded()));
+                random(4), random(16), Sha256.hex(authority.getPublicKey().getEncoded()));
     }
 
     private static String random(int length) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.join;
 
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Node;
@@ -59,7 +60,7 @@ public final class JoinTokens {
                 token = JoinToken.generate(authority.trusted().getLast());
             } while (store.find(token.id()).isPresent());
             long expires = now.plus(lifetime).getEpochSecond();
-            store.save(new TokenRecord(token.id(), Sha256.of(token.secretBytes()), expires, State.UNUSED, null));
+            store.save(new TokenRecord(token.id(), Sha256.hex(token.secretBytes()), expires, State.UNUSED, null));
             return token;
         }
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.join;
 
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.setup.pki.Subject;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
