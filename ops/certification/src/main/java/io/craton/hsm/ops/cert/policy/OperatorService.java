@@ -31,9 +31,22 @@ record OperatorService(Permission permission, Set<Operation> operations, Map<Ssp
             new OperatorService(Permission.OPERATE_NODES, Map.of()),
             new OperatorService(Permission.MAKE_BACKUP, Map.of(CLUSTER_KEY, "E")),
             new OperatorService(Permission.EXPIRE_BACKUPS, Map.of(CLUSTER_KEY, "E")),
-            new OperatorService(Permission.CHANGE_CLUSTER_KEY, Map.of(CLUSTER_KEY, "WZ", Ssp.ATTESTATION_KEY, "GEZ")),
             new OperatorService(
-                    Permission.MANAGE_TOKENS, Map.of(PIN, "WZ", SECRET_KEY, "Z", PRIVATE_KEY, "Z", PUBLIC_KEY, "Z")),
+                    Permission.CHANGE_CLUSTER_KEY,
+                    Map.of(CLUSTER_KEY, "WZ", Ssp.ATTESTATION_KEY, "GEZ", Ssp.RECOVERY_SECRET, "WZ")),
+            new OperatorService(
+                    Permission.MANAGE_TOKENS,
+                    Map.of(
+                            PIN,
+                            "WZ",
+                            SECRET_KEY,
+                            "RWZ",
+                            PRIVATE_KEY,
+                            "RWZ",
+                            PUBLIC_KEY,
+                            "RWZ",
+                            Ssp.RECOVERY_SECRET,
+                            "WZ")),
             new OperatorService(
                     Permission.MANAGE_OBJECTS,
                     Stream.concat(
@@ -44,9 +57,9 @@ record OperatorService(Permission permission, Set<Operation> operations, Map<Ssp
                             PIN,
                             "W",
                             SECRET_KEY,
-                            "GWZ",
+                            "GRWZ",
                             PRIVATE_KEY,
-                            "GWEZ",
+                            "GRWEZ",
                             PUBLIC_KEY,
                             "GRWZ",
                             Ssp.ATTESTATION_KEY,

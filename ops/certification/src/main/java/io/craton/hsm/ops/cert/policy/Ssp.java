@@ -40,6 +40,12 @@ enum Ssp {
             "256 bits",
             "Symmetric Key"),
     ATTESTATION_KEY("Attestation key", "Signs statements about keys", "P-256", "128 bits", "Signature Generation Key"),
+    RECOVERY_SECRET(
+            "Passphrase or share",
+            "Opens a protected cluster key file, a token backup or a key file",
+            "Variable; 256 bits for shares",
+            "Depends on the chosen value",
+            "Authentication Data"),
     TLS_KEY(
             "TLS private key of a node",
             "Authenticates the node to other nodes, applications and operators",

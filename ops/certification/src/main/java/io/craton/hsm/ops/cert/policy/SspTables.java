@@ -32,6 +32,13 @@ final class SspTables {
     private static final Passage WRAPPED =
             passage("Wrapped key", "Application", "Memory, and back", "Encrypted under AES-KW, AES-KWP or RSA OAEP");
     private static final Passage REQUEST = passage("API request", "Operator", "Memory", "Plaintext, under TLS 1.3");
+    private static final Passage EXPORT = passage(
+            "Key file or token backup",
+            "Memory",
+            "Operator, and back",
+            "Encrypted under a passphrase or shares, not validated; counts as plaintext");
+    private static final Passage UNSEALING =
+            passage("Unsealing message", "Memory", "Memory of a sealed node", "Plaintext, under mutual TLS");
     private static final Passage NODES =
             passage("Message between nodes", "Memory", "Memory of another node", "Sealed, under mutual TLS");
     private static final Passage READING = passage("Node file", "Files", "Memory", "Plaintext");
@@ -66,7 +73,7 @@ final class SspTables {
     }
 
     static List<Passage> passages() {
-        return List.of(CALL, ANSWER, WRAPPED, REQUEST, NODES, READING);
+        return List.of(CALL, ANSWER, WRAPPED, REQUEST, EXPORT, NODES, UNSEALING, READING);
     }
 
     static List<Zeroization> zeroizations() {
@@ -116,13 +123,14 @@ final class SspTables {
 
     private static List<Passage> passages(Ssp ssp) {
         return switch (ssp) {
-            case SECRET_KEY, PRIVATE_KEY -> List.of(CALL, ANSWER, WRAPPED, NODES);
+            case SECRET_KEY, PRIVATE_KEY -> List.of(CALL, ANSWER, WRAPPED, REQUEST, EXPORT, NODES);
             case PUBLIC_KEY -> List.of(CALL, ANSWER, REQUEST, NODES);
             case PIN -> List.of(CALL, REQUEST, NODES);
             case DATA_KEY, ATTESTATION_KEY -> List.of(NODES);
             case CLUSTER_KEY -> List.of(READING, NODES);
             case TLS_KEY -> List.of(READING);
             case OPERATOR_SECRET -> List.of(REQUEST);
+            case RECOVERY_SECRET -> List.of(REQUEST, UNSEALING);
             case PIN_KEY, ENTROPY, DRBG_STATE -> List.of();
         };
     }
@@ -134,7 +142,7 @@ final class SspTables {
         return switch (ssp) {
             case SECRET_KEY, PRIVATE_KEY, PUBLIC_KEY, DATA_KEY, ATTESTATION_KEY -> List.of(memory, sealed);
             case CLUSTER_KEY, TLS_KEY -> List.of(memory, file);
-            case PIN, PIN_KEY, OPERATOR_SECRET, ENTROPY, DRBG_STATE -> List.of(memory);
+            case PIN, PIN_KEY, OPERATOR_SECRET, RECOVERY_SECRET, ENTROPY, DRBG_STATE -> List.of(memory);
         };
     }
 
@@ -145,6 +153,7 @@ final class SspTables {
             case DATA_KEY -> "Until the token is initialised; in memory until the last logout";
             case CLUSTER_KEY, TLS_KEY -> "Until it is replaced";
             case ATTESTATION_KEY -> "Until it is replaced; in memory for one call";
+            case RECOVERY_SECRET -> "For one call; a share until the node is unsealed or the share expires";
             case DRBG_STATE -> "Until the process exits";
             case PIN, PIN_KEY, OPERATOR_SECRET, ENTROPY -> "For one call";
         };
@@ -157,7 +166,7 @@ final class SspTables {
             case CLUSTER_KEY, TLS_KEY -> List.of(STOP, REMOVAL);
             case ATTESTATION_KEY -> List.of(USE, REMOVAL);
             case DRBG_STATE -> List.of(STOP);
-            case PIN, PIN_KEY, OPERATOR_SECRET, ENTROPY -> List.of(USE);
+            case PIN, PIN_KEY, OPERATOR_SECRET, RECOVERY_SECRET, ENTROPY -> List.of(USE);
         };
     }
 
@@ -166,6 +175,7 @@ final class SspTables {
             case SECRET_KEY -> List.of(with(Ssp.DATA_KEY, "Encrypted By"));
             case PRIVATE_KEY -> List.of(with(Ssp.PUBLIC_KEY, "Paired With"), with(Ssp.DATA_KEY, "Encrypted By"));
             case PUBLIC_KEY -> List.of(with(Ssp.PRIVATE_KEY, "Paired With"));
+            case RECOVERY_SECRET -> List.of(with(Ssp.CLUSTER_KEY, "Encrypts"));
             case PIN -> List.of(with(Ssp.PIN_KEY, "Derives"));
             case PIN_KEY -> List.of(with(Ssp.PIN, "Derived From"), with(Ssp.DATA_KEY, "Encrypts"));
             case DATA_KEY -> List.of(with(Ssp.PIN_KEY, "Encrypted By"), with(Ssp.CLUSTER_KEY, "Encrypted By"));
