@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * Counts the operations of one type with one key. The true number is at least {@code total}, and at most that plus the
  * open blocks, unless the block of a failed node was counted in full. Immutable.
  *
- * @param total never decreases
+ * @param total never decreases, and stops at {@link Limit#MAX}
  * @param day the day of {@code today}, counted from the epoch in UTC; only an operator can move it back
  * @param isBlocked whether the true numbers are unknown because the token was restored
  * @param blocks the latest block of each holder, oldest first
@@ -82,9 +82,9 @@ public record LimitCounter(long total, int day, long today, boolean isBlocked, L
     private LimitCounter closed(UseBlock block, long reported) {
         long used = Math.min(reported, block.size());
         return new LimitCounter(
-                total + used,
+                Math.min(total + used, Limit.MAX),
                 day,
-                block.day() == day ? today + used : today,
+                block.day() == day ? Math.min(today + used, Limit.MAX) : today,
                 isBlocked,
                 blocks.stream().map(it -> it.equals(block) ? it.emptied() : it).toList());
     }

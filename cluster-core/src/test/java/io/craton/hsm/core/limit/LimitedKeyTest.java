@@ -61,6 +61,18 @@ class LimitedKeyTest {
     }
 
     @Test
+    void aCountStopsAtTheHighestLimitSoThatItCanBeStored() {
+        LimitChange highest =
+                new LimitChange.SetLimits(SIGN, SAME, SAME, Optional.of(Limit.MAX), Optional.of(Limit.MAX));
+        LimitedKey key = done(key("sign=100").after(request("n1/a", 1, 0), DAY).after(highest, DAY));
+
+        LimitStatus.Count count = key.restored().status(DAY).count(SIGN);
+
+        assertThat(count.total()).isEqualTo(Limit.MAX);
+        assertThat(count.today()).isEqualTo(Limit.MAX);
+    }
+
+    @Test
     void anEarlierDayDoesNotResetTheDailyCount() {
         LimitedKey key = key("sign=1/day").after(request("n1/a", 1, 0), DAY).after(request("n1/a", 2, 1), DAY);
 

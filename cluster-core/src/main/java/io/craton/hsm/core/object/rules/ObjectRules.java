@@ -244,6 +244,13 @@ public final class ObjectRules {
                 template);
     }
 
+    /** Whether a token can apply its rules to an object that they have not checked, such as one from a backup. */
+    public static boolean isWellFormed(Attributes object) {
+        return ObjectSchema.find(object).isPresent()
+                && ValueRules.isDate(object.bytes(AttributeType.START_DATE).orElse(Octets.EMPTY))
+                && ValueRules.isDate(object.bytes(AttributeType.END_DATE).orElse(Octets.EMPTY));
+    }
+
     /** Whether the attributes are within the size limit of an object. */
     public static boolean fitsOneObject(Attributes object) {
         return ValueRules.fitsOneObject(object);

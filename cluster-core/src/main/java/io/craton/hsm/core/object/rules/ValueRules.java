@@ -127,7 +127,7 @@ final class ValueRules {
     }
 
     /** CK_DATE (section 3.2): empty, or eight digits YYYYMMDD with a month from 1 to 12 and a day from 1 to 31. */
-    private static boolean isDate(Octets value) {
+    static boolean isDate(Octets value) {
         if (value.isEmpty()) {
             return true;
         }

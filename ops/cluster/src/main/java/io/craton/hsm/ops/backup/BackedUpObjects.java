@@ -138,15 +138,14 @@ record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects,
         // Approved mode may lack the algorithm of a key that it would not use anyway.
         boolean isUnusable = crypto.isInApprovedMode() && !key.flag(AttributeType.VENDOR_FIPS_APPROVED);
         Check.that(
-                !ObjectRules.creatable(key).isEmpty()
-                        && (facts.isDone()
-                                ? facts.flatMap(it -> ObjectRules.withCheckedFacts(key, it))
-                                        .isDone()
-                                : isUnusable),
+                facts.isDone()
+                        ? facts.flatMap(it -> ObjectRules.withCheckedFacts(key, it))
+                                .isDone()
+                        : isUnusable,
                 "a key does not match its attributes");
     }
 
-    private static Attributes checked(StoredObject saved) {
+    static Attributes checked(StoredObject saved) {
         Attributes attributes = AttributesCodec.decode(saved.attributes().toByteArray());
         ObjectClass objectClass =
                 attributes.objectClass().orElseThrow(() -> new CorruptRecordException("an object without a class"));
@@ -159,7 +158,7 @@ record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects,
                                 .bytes(AttributeType.UNIQUE_ID)
                                 .orElse(uniqueId)
                                 .equals(uniqueId)
-                        && (attributes.keyType().isPresent() || !objectClass.isKey())
+                        && ObjectRules.isWellFormed(attributes)
                         && saved.material().isPresent() == objectClass.holdsKeyMaterial(),
                 "an inconsistent object");
         return attributes;
