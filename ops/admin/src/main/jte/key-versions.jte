@@ -20,7 +20,7 @@
 @template.ui.dialog(frame = frame, label = "Complete rotation", style = "primary", action = keys + staged.path("key").asText() + "/complete-rotation", cli = "craton-admin key rotation complete" + selection, content = @`
 <p class="muted">Version ${staged.path("version").asText()} takes over the label at once.</p>
 @template.ui.field(label = "Overlap", name = "overlap", value = overlap, pattern = period, required = true, hint = overlapHint)
-@template.ui.check(label = "Even if it lacks a certificate, trust or grants", name = "force")
+@template.ui.check(label = "Even if it lacks a certificate, trust, grants or limits", name = "force")
 `)
 @elseif(!current.isMissingNode() && frame.may(AdminOperation.KEY_ROTATE))
 @template.ui.dialog(frame = frame, label = "Rotate now", style = "primary", action = path + "/rotate", cli = "craton-admin key rotate" + selection, content = @`

@@ -42,6 +42,11 @@ public record KeyVersion(
         return new KeyVersion(handle, series, next, Stage.STAGED, 0, Optional.empty());
     }
 
+    /** A forged backup can have any number, but the journal takes only positive ones. */
+    public boolean hasValidNumber() {
+        return number >= 1 && number < Integer.MAX_VALUE / 2;
+    }
+
     /** The cluster time of the scheduled rotation. */
     public Optional<Long> dueMillis() {
         return schedule.map(RotationSchedule::dueMillis);

@@ -71,6 +71,21 @@ public record Rotation(List<KeyParts.Part> objects, List<KeyVersion> versions) {
         return current.isTrusted() && !staged.isTrusted() ? Optional.of(RotationRefusal.NOT_TRUSTED) : Optional.empty();
     }
 
+    /** The number of the next version. It skips one that would make the label {@linkplain #isAmbiguous ambiguous}. */
+    public static int nextNumber(Member current) {
+        int next = current.version().number() + 1;
+        while (isAmbiguous(current.parts(), next)) {
+            next++;
+        }
+        return next;
+    }
+
+    /** Whether a label ends like the suffix of this version, so that grants would take it for that of another key. */
+    public static boolean isAmbiguous(KeyParts parts, int number) {
+        return parts.keys()
+                .anyMatch(part -> !VersionLabels.nameOf(part.label(), number).equals(part.label()));
+    }
+
     /** Whether another object of the same class has a label that the version would get with its suffix. */
     public static boolean isLabelTaken(KeyParts parts, int number, KeyParts.Search search) {
         return parts.all()

@@ -39,7 +39,7 @@ public sealed interface RotationCommand {
     /**
      * Makes the staged version {@code key} current. Idempotent.
      *
-     * @param force even if it lacks the certificate or the trust of the current version
+     * @param force even if it lacks the certificate, the trust or the limits of the current version
      */
     record Complete(ObjectHandle key, long overlapMillis, boolean force, KeyUser by) implements RotationCommand {}
 

@@ -20,7 +20,10 @@ public enum RotationRefusal {
     TOO_MANY_SCHEDULES("The token has " + RotationLedger.MAX_SCHEDULES + " schedules. Remove some."),
     TOO_LARGE("The token is full, or the key has too many public keys and certificates."),
     CHANGED("The key was changed while its successor was generated. Try again."),
-    NOT_DUE("The scheduled rotation is not due.");
+    NOT_DUE("The scheduled rotation is not due."),
+    AMBIGUOUS_LABEL(
+            "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the key."),
+    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion.");
 
     private final String text;
 

@@ -2,8 +2,10 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -111,7 +113,10 @@ final class RotationDecisions {
             return Optional.of(
                     state.object(version.key()).isEmpty() ? RotationRefusal.NO_SUCH_KEY : RotationRefusal.NO_LOGIN);
         }
-        if (successor(version.key(), Octets.EMPTY).filter(Successor::isValid).isEmpty()) {
+        if (!version.hasValidNumber()
+                || successor(version.key(), Octets.EMPTY)
+                        .filter(Successor::isValid)
+                        .isEmpty()) {
             return Optional.of(RotationRefusal.NOT_ROTATABLE);
         }
         if (version.stage() != KeyVersion.Stage.CURRENT) {
@@ -146,9 +151,9 @@ final class RotationDecisions {
         if (keys.ledger().seriesOf(version).size() >= RotationLedger.MAX_VERSIONS) {
             return Optional.of(RotationRefusal.TOO_MANY_VERSIONS);
         }
-        KeyParts parts = member(version).parts();
-        return Rotation.isLabelTaken(parts, version.number(), keys)
-                        || Rotation.isLabelTaken(parts, version.number() + 1, keys)
+        Rotation.Member current = member(version);
+        return Rotation.isLabelTaken(current.parts(), version.number(), keys)
+                        || Rotation.isLabelTaken(current.parts(), Rotation.nextNumber(current), keys)
                 ? Optional.of(RotationRefusal.LABEL_IN_USE)
                 : Optional.empty();
     }
@@ -195,8 +200,7 @@ final class RotationDecisions {
                         object.handle(), keys.vault().peek(object, state).orElseThrow()))
                 .toList();
         Rotation.Member successor = new Rotation.Member(
-                current.version()
-                        .successor(parts.getFirst().handle(), current.version().number() + 1),
+                current.version().successor(parts.getFirst().handle(), Rotation.nextNumber(current)),
                 new KeyParts(parts.getFirst(), parts.subList(1, parts.size())));
         Optional<RotationSchedule> schedule = current.version().schedule().filter(_ -> it.isScheduled());
         boolean isStaged = switch (it.staging()) {
@@ -237,14 +241,27 @@ final class RotationDecisions {
                 .isPresent()) {
             return Verdict.refused(RotationRefusal.LABEL_IN_USE);
         }
+        if (current.filter(one -> Rotation.isAmbiguous(one.parts(), version.number()))
+                .isPresent()) {
+            return Verdict.refused(RotationRefusal.AMBIGUOUS_LABEL);
+        }
         return current.filter(_ -> !it.force())
-                .flatMap(one -> Rotation.missing(one.parts(), staged.parts()))
+                .flatMap(one -> Rotation.missing(one.parts(), staged.parts()).or(() -> looserLimits(one, staged)))
                 .map(Verdict::refused)
                 .orElseGet(() -> written(
                         Rotation.promoting(current, staged, now),
                         Map.of(),
                         it.by(),
                         current.map(one -> deactivation(one.parts(), it.overlapMillis(), it.by()))));
+    }
+
+    /** The current version may have got limits after its successor was staged. */
+    private Optional<RotationRefusal> looserLimits(Rotation.Member current, Rotation.Member staged) {
+        return limitsOf(staged).tighten(limitsOf(current)) ? Optional.empty() : Optional.of(RotationRefusal.NO_LIMITS);
+    }
+
+    private KeyLimits limitsOf(Rotation.Member member) {
+        return state.lifecycles().limits().key(member.version().key()).limits().withoutOneTimeKeys();
     }
 
     private Verdict written(
@@ -288,10 +305,17 @@ final class RotationDecisions {
                 .orElseGet(() -> accepted(List.of(linked(version.with(Optional.of(schedule))))));
     }
 
-    /** The end is recorded now, so it takes effect by cluster time, without a login or a timer. */
+    /**
+     * The end is recorded now, so it takes effect by cluster time, without a login or a timer. Like every change of
+     * state, it covers the originals of a copy.
+     */
     private TokenEvent deactivation(KeyParts previous, long overlapMillis, KeyUser by) {
         return new TokenEvent.KeyStatesChanged(
-                previous.keys().map(Part::handle).toList(),
+                Stream.concat(
+                                previous.keys().map(Part::handle),
+                                KeyCopies.originals(previous.key().attributes()).stream())
+                        .distinct()
+                        .toList(),
                 new StateChange(
                         KeyState.DEACTIVATED, "Replaced by a newer version", new UserAndTime(by, now + overlapMillis)),
                 overlapMillis == 0 ? StateChange.Effect.IMMEDIATE : StateChange.Effect.SCHEDULED_END);

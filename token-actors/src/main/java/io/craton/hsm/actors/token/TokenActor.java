@@ -231,6 +231,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                         new TokenCommand.ReserveEncryptions(it.key(), TokenLimits.MAX_ENCRYPTIONS),
                         (now, decided) -> it.replyTo().tell(reader.reserved(now, decided.decision())));
             case TokenMessage.AboutLimits it -> limits.handle(state, it);
+            case TokenMessage.ChangeRotation it when !environment.time().isAgreed() -> reads.askAgain(it.replyTo());
             case TokenMessage.ChangeRotation it -> {
                 RotationChange change = new RotationChange(it, vault, environment.time());
                 enqueue(change::decide, (now, decided) -> whenSafe(now, true, change.reply(now, decided.decision())));

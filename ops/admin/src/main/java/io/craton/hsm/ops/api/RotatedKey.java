@@ -186,7 +186,7 @@ record RotatedKey(
         String version = "Version " + newest.number() + " (handle " + KeyEntry.handle(newest.key()) + ")";
         String grants = losing.isEmpty() ? "" : " " + notGranted(losing);
         Optional<KeySummary> before =
-                after.stream().filter(it -> it.number() == newest.number() - 1).findFirst();
+                after.stream().filter(it -> it.number() < newest.number()).reduce((_, later) -> later);
         if (newest.stage() == KeyVersion.Stage.STAGED) {
             return result(
                     after,

@@ -22,7 +22,7 @@ final class RotationResource {
      */
     record RotateRequest(@Nullable String overlap, @Nullable Boolean stage) implements Route.OnRecord {}
 
-    /** @param force even if the staged version lacks the certificate, trust or grants of the current one */
+    /** @param force even if the staged version lacks the certificate, trust, grants or limits of the current one */
     record CompleteRequest(
             @Nullable String overlap, @Nullable Boolean force) implements Route.OnRecord {}
 

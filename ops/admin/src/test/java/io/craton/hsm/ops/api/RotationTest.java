@@ -24,6 +24,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.rotation.RotationCommand;
 import io.craton.hsm.core.rotation.RotationRefusal;
@@ -318,6 +319,44 @@ class RotationTest {
     }
 
     @Test
+    void givesNoSuccessorALabelThatGrantsTakeForAVersionOfAnotherKey() {
+        String key = keys.generate("aes", "api.v2");
+        String staged = keys.generate("aes", "web");
+        rotate(staged, Map.of("stage", "true"));
+        set(staged, AttributeType.LABEL, "www.v2");
+
+        assertThat(VersionLabels.nameOf(attributes(rotate(key, Map.of())))).isEqualTo(text("api.v2"));
+        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, staged, Map.of("force", "true")))
+                .contains("ends like");
+    }
+
+    @Test
+    void deactivatesTheOriginalOfARotatedCopy() {
+        String original = keys.generate("generic-secret", "original");
+        Attributes label =
+                Attributes.builder().put(AttributeType.LABEL, text("copy")).build();
+        ObjectHandle copy =
+                value(keys.ask(session -> new HsmRequest.CopyObject(session, handle(original), Template.of(label))));
+
+        rotate(KeyEntry.handle(copy), Map.of("overlap", "0"));
+
+        assertThat(mac(original)).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+    }
+
+    @Test
+    void keepsALimitThatWasSetWhileTheSuccessorWasStaged() {
+        String first = keys.generate("generic-secret", "mac");
+        String second = rotate(first, Map.of("stage", "true"));
+        set(first, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
+
+        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()))
+                .contains("usage limits");
+
+        set(second, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()));
+    }
+
+    @Test
     void needsTheUserPinEvenForAKeyThatIsNotPrivate() {
         String key = generate("open", Attributes.builder().put(AttributeType.PRIVATE, false));
         keys.logOut();
@@ -334,6 +373,11 @@ class RotationTest {
                 json("{}")));
 
         assertThat(column(key, "stage")).containsExactly("current");
+    }
+
+    private void set(String key, AttributeType type, String value) {
+        Attributes change = Attributes.builder().put(type, text(value)).build();
+        value(keys.ask(session -> new HsmRequest.SetAttributes(session, handle(key), Template.of(change))));
     }
 
     private void changeState(AdminOperation operation, String key) {
