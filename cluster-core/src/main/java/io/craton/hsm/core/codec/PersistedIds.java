@@ -45,6 +45,11 @@ public final class PersistedIds {
         return level;
     }
 
+    /** Whether the level allows an object with these attributes. An older node could not even decode a search for one. */
+    public static boolean mayExist(Attributes object, ClusterLevel known) {
+        return levelOf(object) <= Math.max(known.level(), ClusterLevel.LOWEST);
+    }
+
     private static int levelOf(NamedCurve curve) {
         return switch (curve.family()) {
             case NIST, KOBLITZ -> ClusterLevel.LOWEST;

@@ -69,9 +69,7 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
      */
     public Optional<KeyRule> checkUse(Operation operation, Mechanism mechanism, long millis) {
         KeyState state = stateAt(millis);
-        boolean couldSign =
-                mechanism == Mechanism.RSA_X_509 && (operation == Operation.DECRYPT || operation == Operation.UNWRAP);
-        boolean isPermitted = state.permits(operation) && millis >= startMillis && !couldSign;
+        boolean isPermitted = state.permits(operation) && millis >= startMillis && !mechanism.signsBy(operation);
         return isPermitted ? Optional.empty() : checkActive(millis);
     }
 

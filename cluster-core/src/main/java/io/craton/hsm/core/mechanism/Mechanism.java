@@ -311,4 +311,9 @@ public enum Mechanism {
     public boolean inheritsSensitivity() {
         return algorithm.containsBaseKey() || parameters() == Kind.TLS_EXPORT;
     }
+
+    /** Whether an operation other than signing is the same computation, as decryption with raw RSA is. */
+    public boolean signsBy(Operation operation) {
+        return this == RSA_X_509 && (operation == Operation.DECRYPT || operation == Operation.UNWRAP);
+    }
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.actors.edge.NewPinSealer;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
+import io.craton.hsm.core.codec.PersistedIds;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.ClusterLevel;
@@ -120,6 +121,9 @@ final class TokenAdminService implements TokenManager {
             ApplicationId application, SessionHandle session, ObjectQuery query, long deadlineNanos) {
         if (!session.isWellFormed() || session.slot().value() >= slots) {
             return Outcome.refused(Fault.SESSION_HANDLE_INVALID);
+        }
+        if (!PersistedIds.mayExist(query.wanted(), level.get())) {
+            return Outcome.done(new Page<>(List.of(), true));
         }
         List<ObjectSummary> found = new ArrayList<>();
         ObjectHandle after = query.after();

@@ -126,7 +126,7 @@ final class DataPlane {
             Pace pace,
             OperationSpec use,
             Computation<T> work) {
-        return key -> charge.pay(object) instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+        return key -> charge.pay(object, use.mechanism()) instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
                 ? Outcome.refused(fault)
                 : charge.parameters(use, key)
                         .flatMap(

@@ -8,7 +8,6 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.HeldLease;
 import io.craton.hsm.core.lease.HeldLease.Entries;
 import io.craton.hsm.core.lease.SearchCache;
-import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ final class EdgeToken {
     private final Map<ApplicationId, Role> logins = new ConcurrentHashMap<>();
 
     /** The recorded states of the keys that copies were made from. */
-    private final Map<ObjectHandle, KeyValidity> originals = new ConcurrentHashMap<>();
+    private final Map<ObjectHandle, KeyStateGate.Original> originals = new ConcurrentHashMap<>();
 
     private final SearchCache searches = new SearchCache(System.nanoTime());
 
@@ -155,8 +154,7 @@ final class EdgeToken {
     }
 
     /** The recorded state of a key, if this node knows it for certain. */
-    @Nullable
-    KeyValidity original(ObjectHandle key) {
+    KeyStateGate.@Nullable Original original(ObjectHandle key) {
         // The lease is checked first: a new lease is set only after the entries that it does not cover are dropped.
         return isLeased() ? originals.get(key) : null;
     }
@@ -168,7 +166,7 @@ final class EdgeToken {
             if (originals.size() >= MAX_OBJECTS) {
                 originals.clear();
             }
-            originals.put(reply.key(), reply.validity());
+            originals.put(reply.key(), new KeyStateGate.Original(reply.validity(), reply.isLimited()));
         }
     }
 

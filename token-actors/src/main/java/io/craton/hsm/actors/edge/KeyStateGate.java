@@ -10,6 +10,7 @@ import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -32,9 +34,12 @@ import java.util.function.Supplier;
  */
 final class KeyStateGate {
     /** A node that has just started needs one round trip to learn the cluster time, and repeats a failed one. */
-    private static final Duration TIME_WAIT = Duration.ofSeconds(2);
+    private static final Duration START_WAIT = Duration.ofSeconds(2);
 
-    private static final Duration TIME_POLL = Duration.ofMillis(20);
+    private static final Duration START_POLL = Duration.ofMillis(20);
+
+    /** What a copy needs to know about a key that it descends from. */
+    record Original(KeyValidity validity, boolean isLimited) {}
 
     private final TokenClient tokens;
     private final List<EdgeToken> leases;
@@ -57,20 +62,37 @@ final class KeyStateGate {
         if (key.isAlwaysActive()) {
             return Outcome.OK;
         }
-        return validity(call, slot, key).flatMap(validity -> {
-            long now = time.millis();
-            call.rules().noteState(validity.stateAt(now));
-            return call.rules().enforce(validity.checkUse(operation, mechanism, now));
-        });
+        return withoutLimitedOriginal(call, slot, key, KeyRule.ORIGINAL_HAS_USAGE_LIMITS)
+                .flatMap(_ -> validity(call, slot, key))
+                .flatMap(validity -> {
+                    long now = time.millis();
+                    call.rules().noteState(validity.stateAt(now));
+                    return call.rules().enforce(validity.checkUse(operation, mechanism, now));
+                });
     }
 
     /** A wrapped key could be unwrapped without its state, so only an active key may leave the token. */
     Outcome<Outcome.Unit> mayLeave(Call call, SlotId slot, EdgeObject key) {
-        return state(call, slot, key).flatMap(state -> {
-            call.rules().noteState(state);
-            return call.rules()
-                    .enforce(state == KeyState.ACTIVE ? Optional.empty() : Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE));
-        });
+        return withoutLimitedOriginal(call, slot, key, KeyRule.KEY_HAS_USAGE_LIMITS)
+                .flatMap(_ -> state(call, slot, key))
+                .flatMap(state -> {
+                    call.rules().noteState(state);
+                    return call.rules()
+                            .enforce(
+                                    state == KeyState.ACTIVE
+                                            ? Optional.empty()
+                                            : Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE));
+                });
+    }
+
+    /** The uses of a copy would not count against the limits that its original got later. */
+    private Outcome<Outcome.Unit> withoutLimitedOriginal(Call call, SlotId slot, EdgeObject key, KeyRule rule) {
+        Outcome<Outcome.Unit> all = Outcome.OK;
+        for (ObjectHandle original : key.originals()) {
+            all = all.flatMap(_ -> original(call, slot, original))
+                    .flatMap(it -> call.rules().enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
+        }
+        return all;
     }
 
     Outcome<KeyState> state(Call call, SlotId slot, EdgeObject key) {
@@ -81,53 +103,54 @@ final class KeyStateGate {
     Outcome<Attributes> attributes(Call call, SlotId slot, EdgeObject object) {
         Outcome<Attributes> all = Outcome.done(object.attributes());
         for (ObjectHandle original : object.originals()) {
-            all = all.flatMap(known -> original(call, slot, original).map(validity -> validity.addedTo(known)));
+            all = all.flatMap(known ->
+                    original(call, slot, original).map(it -> it.validity().addedTo(known)));
         }
         return all;
     }
 
     /** The attributes to store for a copy. A copy of a session key inherits the originals of that key. */
-    Outcome<Attributes> copied(ObjectHandle source, Attributes copy) {
+    Outcome<Attributes> copied(Call call, ObjectHandle source, Attributes copy) {
         boolean isTokenKey = !source.isSessionObject()
                 && copy.objectClass().filter(ObjectClass::isKey).isPresent();
         // A leader can be ahead of this node's level, and its overlay must not be stored.
-        return isTokenKey && (Feature.KEY_STATES.isIn(level.get()) || copy.has(AttributeType.VENDOR_KEY_STATE))
+        return isTokenKey && (linksCopies(call) || copy.has(AttributeType.VENDOR_KEY_STATE))
                 ? KeyCopies.linked(copy, source)
                 : Outcome.done(copy);
     }
 
     private Outcome<KeyValidity> validity(Call call, SlotId slot, EdgeObject key) {
         Outcome<KeyValidity> all = Outcome.done(
-                ignoresDates()
+                !KeyDates.areEnforced(level.get())
                         ? new KeyValidity(key.validity().recorded(), Long.MIN_VALUE, Long.MAX_VALUE)
                         : key.validity());
         for (ObjectHandle original : key.originals()) {
-            all = all.flatMap(known -> original(call, slot, original).map(known::and));
+            all = all.flatMap(known -> original(call, slot, original).map(it -> known.and(it.validity())));
         }
-        return all.flatMap(known ->
-                !known.dependsOnTime() || awaitTime(call) ? Outcome.done(known) : Outcome.refused(Fault.NO_MAJORITY));
+        return all.flatMap(known -> !known.dependsOnTime() || await(call, time::isAgreed)
+                ? Outcome.done(known)
+                : Outcome.refused(Fault.NO_MAJORITY));
     }
 
-    /** A node that does not know the level yet may belong to a cluster that enforces dates. */
-    private boolean ignoresDates() {
-        ClusterLevel known = level.get();
-        return !Feature.KEY_STATES.isIn(known) && !known.equals(ClusterLevel.NONE);
+    /** A new node learns the level within a second. If it does not, the cluster has none yet. */
+    private boolean linksCopies(Call call) {
+        return await(call, () -> !level.get().equals(ClusterLevel.NONE)) && Feature.KEY_STATES.isIn(level.get());
     }
 
-    private boolean awaitTime(Call call) {
-        for (long polls = 0; !time.isAgreed(); polls++) {
-            if (polls == TIME_WAIT.dividedBy(TIME_POLL) || call.remainingNanos() == 0) {
+    private static boolean await(Call call, BooleanSupplier isKnown) {
+        for (long polls = 0; !isKnown.getAsBoolean(); polls++) {
+            if (polls == START_WAIT.dividedBy(START_POLL) || call.remainingNanos() == 0) {
                 return false;
             }
-            LockSupport.parkNanos(TIME_POLL.toNanos());
+            LockSupport.parkNanos(START_POLL.toNanos());
         }
         return true;
     }
 
-    private Outcome<KeyValidity> original(Call call, SlotId slot, ObjectHandle key) {
+    private Outcome<Original> original(Call call, SlotId slot, ObjectHandle key) {
         EdgeToken token = leases.get(slot.value());
         while (true) {
-            KeyValidity known = token.original(key);
+            Original known = token.original(key);
             if (known != null) {
                 return Outcome.done(known);
             }
@@ -161,7 +184,7 @@ final class KeyStateGate {
         return all;
     }
 
-    private record ResolvedCopy(ObjectResolver.Resolved copy, EdgeToken token, ObjectHandle original, KeyValidity seen)
+    private record ResolvedCopy(ObjectResolver.Resolved copy, EdgeToken token, ObjectHandle original, Original seen)
             implements ObjectResolver.Resolved {
         @Override
         public EdgeObject object() {

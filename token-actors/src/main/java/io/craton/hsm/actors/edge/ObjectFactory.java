@@ -239,7 +239,7 @@ final class ObjectFactory {
                         .flatMap(here -> access.grants()
                                 .checkCopy(call, here, resolved.object().attributes()))
                         .flatMap(_ -> ObjectRules.copied(resolved.object().attributes(), changes))
-                        .flatMap(attributes -> access.states().copied(source, attributes))
+                        .flatMap(attributes -> access.states().copied(call, source, attributes))
                         .flatMap(attributes -> sessions.mayBecome(
                                         call, session, resolved.object().attributes(), attributes)
                                 .flatMap(_ -> checked(call, session, attributes)))

@@ -264,7 +264,7 @@ final class ObjectService {
      */
     private Outcome<Outcome.Unit> changeOnToken(
             Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
-        if (changes.has(AttributeType.VENDOR_USAGE_LIMITS) && !sessions.mayExist(changes)) {
+        if (!sessions.mayExist(changes)) {
             return Outcome.refused(Fault.ATTRIBUTE_TYPE_INVALID);
         }
         Outcome<Result> result = sessions.ask(

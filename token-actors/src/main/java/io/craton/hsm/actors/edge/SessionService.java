@@ -376,7 +376,7 @@ final class SessionService {
         return readableByAll(after)
                 .flatMap(_ -> entrusted(call, handle, before, after))
                 .flatMap(_ -> call.rules()
-                        .enforce(KeyDates.checkChange(before, after).filter(_ -> Feature.KEY_STATES.isIn(level.get()))))
+                        .enforce(KeyDates.checkChange(before, after).filter(_ -> KeyDates.areEnforced(level.get()))))
                 .flatMap(_ -> call.rules().enforce(keyPolicy.get().checkChange(before, after)));
     }
 
@@ -397,12 +397,9 @@ final class SessionService {
         return Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
     }
 
-    /**
-     * Whether the cluster level allows an object with these attributes. An older node could not even decode a search
-     * for one.
-     */
+    /** See {@link PersistedIds#mayExist}. */
     boolean mayExist(Attributes object) {
-        return PersistedIds.levelOf(object) <= Math.max(level.get().level(), ClusterLevel.LOWEST);
+        return PersistedIds.mayExist(object, level.get());
     }
 
     private Outcome<Outcome.Unit> entrusted(Call call, SessionHandle handle, Attributes before, Attributes after) {

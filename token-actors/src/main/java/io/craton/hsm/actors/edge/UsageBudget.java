@@ -12,6 +12,7 @@ import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.HeldUses;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.crypto.engine.UsableKey;
@@ -71,11 +72,16 @@ final class UsageBudget {
         }
 
         /** May wait for the token, so call it without a crypto permit. Refused: KEY_EXHAUSTED. */
-        Outcome<Outcome.Unit> pay(EdgeObject key) {
+        Outcome<Outcome.Unit> pay(EdgeObject key, Mechanism mechanism) {
             if (isPaid || key.limits().isEmpty()) {
                 return Outcome.OK;
             }
-            Optional<LimitedOperation> limited = LimitedOperation.of(operation).filter(key.limits()::restrict);
+            Outcome<Outcome.Unit> own = count(key, operation);
+            return own.isDone() && mechanism.signsBy(operation) ? count(key, Operation.SIGN) : own;
+        }
+
+        private Outcome<Outcome.Unit> count(EdgeObject key, Operation countedAs) {
+            Optional<LimitedOperation> limited = LimitedOperation.of(countedAs).filter(key.limits()::restrict);
             if (limited.isEmpty()) {
                 return Outcome.OK;
             }

@@ -10,7 +10,6 @@ import io.craton.hsm.core.access.RelatedObjects;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -234,7 +233,11 @@ final class TokenReader {
     TokenReply lease(TokenState state, TokenMessage.LeaseKeyState it) {
         revocations.granted(it.node(), it.heldStamp());
         return new TokenReply.LeasedKeyState(
-                it.key(), state.lifecycles().states().of(it.key()).validity(), term, state.stamp());
+                it.key(),
+                state.lifecycles().states().of(it.key()).validity(),
+                !state.lifecycles().limits().key(it.key()).limits().isEmpty(),
+                term,
+                state.stamp());
     }
 
     /** The object with a lease. */
@@ -317,7 +320,7 @@ final class TokenReader {
         Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
                 .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
                         .or(() -> keyPolicy.get().checkChange(current, next))
-                        .or(() -> KeyDates.checkChange(current, next).filter(_ -> Feature.KEY_STATES.isIn(level.get())))
+                        .or(() -> KeyDates.checkChange(current, next).filter(_ -> KeyDates.areEnforced(level.get())))
                         .map(rule -> Outcome.<Attributes>refused(rule.fault()))
                         .orElseGet(() -> Outcome.done(next)));
         return switch (changed) {

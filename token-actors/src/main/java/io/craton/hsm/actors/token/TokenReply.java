@@ -70,8 +70,9 @@ public sealed interface TokenReply extends ClusterMessage {
             long stamp)
             implements TokenReply {}
 
-    /** The recorded state of a key at {@code stamp}, with a lease. */
-    record LeasedKeyState(ObjectHandle key, KeyValidity validity, long term, long stamp) implements TokenReply {}
+    /** The recorded state of a key at {@code stamp}, and whether it has usage limits, with a lease. */
+    record LeasedKeyState(ObjectHandle key, KeyValidity validity, boolean isLimited, long term, long stamp)
+            implements TokenReply {}
 
     record KeyStateRead(KeyStatus status) implements TokenReply {}
 

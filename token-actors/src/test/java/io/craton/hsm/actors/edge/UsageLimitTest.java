@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -217,6 +218,46 @@ final class UsageLimitTest {
         assertRefused(generate("sign=1", false), Fault.TEMPLATE_INCONSISTENT);
         assertRefused(generate("one-time-keys=32", true), Fault.TEMPLATE_INCONSISTENT);
         assertRefused(set(done(generate("", false)), limits("sign=1")), Fault.TEMPLATE_INCONSISTENT);
+    }
+
+    @Test
+    void stopsTheCopiesThatWereMadeBeforeTheLimit() {
+        ObjectHandle key = key("");
+        List<ObjectHandle> copies = Stream.of(true, false)
+                .map(onToken -> done(ask(new HsmRequest.CopyObject(
+                        session,
+                        key,
+                        Template.of(Attributes.builder()
+                                .put(AttributeType.TOKEN, onToken)
+                                .build())))))
+                .toList();
+        copies.forEach(copy -> done(sign(copy)));
+
+        done(change(key, total(1, SAME)));
+        copies.forEach(copy -> assertRefused(sign(copy), Fault.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(signUntilExhausted(key)).isEqualTo(1);
+
+        done(change(key, new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
+        copies.forEach(copy -> done(sign(copy)));
+    }
+
+    @Test
+    void countsRawRsaDecryptionAsASignature() {
+        Attributes publicKey =
+                Attributes.builder().put(AttributeType.MODULUS_BITS, 2048).build();
+        Attributes privateKey = limits("sign=2").put(AttributeType.TOKEN, true).build();
+        ObjectHandle key = done(ask(new HsmRequest.GenerateKeyPair(
+                        session, Mechanism.RSA_PKCS_KEY_PAIR_GEN, Template.of(publicKey), Template.of(privateKey))))
+                .privateKey();
+        byte[] block = new byte[256];
+        block[1] = 1;
+        HsmRequest.Decrypt forgery =
+                new HsmRequest.Decrypt(session, StateFixture.use(Mechanism.RSA_X_509, key), Input.of(block));
+
+        done(ask(forgery));
+        done(application.sign(session, Mechanism.SHA256_RSA_PKCS, key, DATA));
+
+        assertRefused(ask(forgery), Fault.KEY_EXHAUSTED);
     }
 
     @Test

@@ -301,7 +301,7 @@ class TravellingMessagesTest {
                         List.of(new DueRotation(VERSION, "web", Optional.of(RotationRefusal.NO_LOGIN))),
                         Optional.of(5L)),
                 new TokenReply.Inventory("demo", List.of(), OBJECT, true),
-                new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, 3, 4),
+                new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
                 new TokenReply.KeyStateRead(new KeyStatus(
                         true,
                         new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty()),

@@ -24,7 +24,7 @@ final class LimitRules {
                         .isPresent();
     }
 
-    /** Another use could do the work of the limited one: raw RSA decryption makes signatures, for example. */
+    /** Another use could do the work of the limited one: raw RSA signing decrypts, for example. */
     static boolean gainsUse(Attributes before, Attributes after) {
         return KeyLimits.areOn(before)
                 && Stream.of(LimitedOperation.values())
