@@ -18,6 +18,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyPairAttributes.Wanted;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,7 @@ final class KeyGenerationTest {
     @EnumSource
     void eachMechanismGeneratesWhatTheCatalogueSaysAndNothingElse(Mechanism mechanism) {
         Outcome<Attributes> key = ObjectRules.generatedSecretKey(mechanism, length(32));
-        Outcome<KeyPairAttributes> pair = ObjectRules.generatedKeyPair(mechanism, parameters(mechanism), NOTHING);
+        Outcome<KeyPairAttributes> pair = pair(mechanism);
         // Keys derived from a password have separate rules.
         if (mechanism.does(Operation.GENERATE) && mechanism != Mechanism.PKCS5_PBKD2) {
             assertThat(key.isDone()).isTrue();
@@ -44,6 +45,30 @@ final class KeyGenerationTest {
         } else {
             assertThat(pair).isEqualTo(Outcome.refused(Fault.MECHANISM_INVALID));
         }
+    }
+
+    private static Outcome<KeyPairAttributes> pair(Mechanism mechanism) {
+        Attributes token = Attributes.builder().put(AttributeType.TOKEN, true).build();
+        return switch (mechanism) {
+            case HSS_KEY_PAIR_GEN ->
+                ObjectRules.generatedKeyPair(
+                        mechanism,
+                        NOTHING,
+                        Template.of(scheme(KeyType.HSS, "H5/W8").toBuilder()
+                                .putAll(token)
+                                .build()));
+            case XMSS_KEY_PAIR_GEN ->
+                ObjectRules.generatedKeyPair(
+                        mechanism, Template.of(scheme(KeyType.XMSS, "XMSS-SHA2_10_256")), Template.of(token));
+            case XMSSMT_KEY_PAIR_GEN ->
+                ObjectRules.generatedKeyPair(
+                        mechanism, Template.of(scheme(KeyType.XMSSMT, "XMSSMT-SHA2_20/2_256")), Template.of(token));
+            default -> ObjectRules.generatedKeyPair(mechanism, parameters(mechanism), NOTHING);
+        };
+    }
+
+    private static Attributes scheme(KeyType type, String name) {
+        return StatefulScheme.named(type, name).orElseThrow().attributes();
     }
 
     private static Template parameters(Mechanism mechanism) {

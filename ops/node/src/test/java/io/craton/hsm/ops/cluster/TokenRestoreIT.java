@@ -92,7 +92,7 @@ class TokenRestoreIT {
             }
 
             assertThat(token(admin).path("objects").asInt()).isEqualTo(KEYS);
-            assertThat(admin.done("object list --slot " + SLOT + " --pin-file " + secret + " --label key-" + KEYS))
+            assertThat(admin.done("key list --slot " + SLOT + " --pin-file " + secret + " --search key-" + KEYS))
                     .contains("key-" + KEYS);
         }
     }
