@@ -45,6 +45,12 @@ final class ConnectionLog {
                     .log(
                             request.getClass().getSimpleName() + " from " + client.description(),
                             "key policy rule " + rule.label() + ", " + Ckr.name(answer.code()));
+        } else if (answer.code() == Ckr.KEY_EXHAUSTED) {
+            // Some programs retry and report only the error of the second attempt, which hides this one.
+            service.exhaustedKeys()
+                    .log(
+                            request.getClass().getSimpleName() + " from " + client.description(),
+                            "the key has reached a limit or is blocked after a restore, " + Ckr.name(answer.code()));
         }
         if (answer.code() != Ckr.OK && LOG.isDebugEnabled()) {
             LOG.debug("{} of {} failed: {}", request.getClass().getSimpleName(), who(), Ckr.name(answer.code()));

@@ -44,6 +44,7 @@ final class GatewayService {
     private final Quotas quotas;
     private final GatewayDirectory gateways;
     private final RefusalLog refusals = new RefusalLog();
+    private final RefusalLog exhaustedKeys = new RefusalLog();
     private final Map<KeyRule, RefusalLog> ruleRefusals = new ConcurrentHashMap<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
@@ -118,6 +119,10 @@ final class GatewayService {
 
     RefusalLog refusals() {
         return refusals;
+    }
+
+    RefusalLog exhaustedKeys() {
+        return exhaustedKeys;
     }
 
     /** Each rule has its own rate limit, so that a flood of one kind of refusal does not hide the others. */
