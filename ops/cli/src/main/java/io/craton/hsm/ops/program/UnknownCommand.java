@@ -39,9 +39,15 @@ public final class UnknownCommand {
         return Optional.of("unknown command '" + typed + "'"
                 + Stream.concat(known, command.getParent() == null ? topLevel.stream() : Stream.empty())
                         .filter(name -> distance(typed, name) <= Math.min(MAX_EDITS, name.length() / 2))
-                        .min(Comparator.comparingInt(name -> distance(typed, name)))
+                        .min(Comparator.comparing((String name) -> !repeats(typed, name))
+                                .thenComparingInt(name -> distance(typed, name)))
                         .map(name -> "; did you mean '" + name + "'?")
                         .orElse(""));
+    }
+
+    /** Whoever types "reactivate" means "activate", although its opposite "deactivate" is more similar. */
+    private static boolean repeats(String typed, String name) {
+        return typed.equals("re" + name);
     }
 
     /** The number of insertions, deletions, replacements and swaps of neighbours that turn one word into the other. */
