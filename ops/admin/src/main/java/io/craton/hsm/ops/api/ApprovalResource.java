@@ -182,7 +182,9 @@ final class ApprovalResource {
 
     static <R> RouteResult<R> refused(Fault fault) {
         return switch (fault) {
-            case UNKNOWN -> Parameters.noSuch("approval request, or you are not allowed to see it");
+            case UNKNOWN ->
+                Parameters.noSuch(
+                        "approval request, or you are not allowed to see it: you need a role that allows the change itself");
             case ENDED ->
                 RouteResult.refused(
                         ProblemKind.CONFLICT, "The request is closed: it was started or denied, or it has expired.");

@@ -267,7 +267,8 @@ final class KeyFileImport {
 
     private RouteResult<Attributes> identity(Optional<ObjectSummary> known, String defaultLabel) {
         if (request.label() == null && known.isEmpty() && defaultLabel.isEmpty()) {
-            return malformed("A new key needs a label.");
+            return malformed(
+                    "A new key needs a label, and the file has none for it. Give one (craton-admin: --label).");
         }
         return NewKeys.identity(
                 Objects.requireNonNullElse(

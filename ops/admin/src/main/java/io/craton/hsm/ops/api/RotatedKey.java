@@ -196,7 +196,8 @@ record RotatedKey(
                                             .isPresent()
                                     ? " The security officer must mark it as trusted."
                                     : "")
-                            + grants + " When it is ready, complete the rotation.");
+                            + grants
+                            + " When it is ready, complete the rotation (craton-admin key rotation complete).");
         }
         return result(
                 after,

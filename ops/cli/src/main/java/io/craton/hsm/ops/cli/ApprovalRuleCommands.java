@@ -38,6 +38,8 @@ final class ApprovalRuleCommands {
             print(
                     found,
                     () -> table + System.lineSeparator()
+                            + "Implied: the change always needs approval, or has the same effect as a change with a rule."
+                            + System.lineSeparator()
                             + "Changes that could avoid these rules or separation of duties, such as some new operator certificates, also need approval."
                             + System.lineSeparator());
             return ExitCode.OK;
@@ -46,7 +48,7 @@ final class ApprovalRuleCommands {
         private static String approvals(JsonNode rule) {
             int builtIn = rule.path("builtIn").asInt();
             return builtIn > rule.path("approvers").asInt()
-                    ? builtIn + " (built in)"
+                    ? builtIn + " (implied)"
                     : rule.path("approvers").asText();
         }
     }

@@ -80,6 +80,9 @@ final class InventoryCommand extends AdminCommand {
             print(report.document(), () -> keys(report) + System.lineSeparator() + findings(report));
         }
         report.gaps().forEach(this::note);
+        if (report.document().path("keys").findValuesAsText("kind").contains("locked")) {
+            note("To check the locked keys of a token, add --token LABEL --pin-file FILE.");
+        }
         return exitCode(report);
     }
 

@@ -162,7 +162,7 @@ final class ObjectCommands {
             description = {
                 "Generate a key or key pair (private, sensitive, by default not extractable).",
                 "",
-                "Example: craton-admin object generate --slot 0 --type ec --label signing"
+                "Example: craton-admin key generate --token payments --type ec --label signing"
             })
     static final class Generate extends AdminCommand {
         @Mixin

@@ -6,6 +6,7 @@ import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.tls.PemText;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -40,6 +41,13 @@ record ShareEnvelope(String keyType, Octets content) {
     private static final int MIN_RSA_BITS = 2048;
     private static final int AES_KEY_BYTES = 32;
     private static final int CODE_BYTES = 8;
+
+    /** Whether this is the first line of an envelope. Does not copy the line, which may be a secret. */
+    static boolean beginsWith(char[] line) {
+        char[] header = ("-----BEGIN " + LABEL).toCharArray();
+        return line.length >= header.length
+                && CharBuffer.wrap(line, 0, header.length).equals(CharBuffer.wrap(header));
+    }
 
     static ShareEnvelope seal(Share share, PublicKey custodian) throws GeneralSecurityException {
         byte[] text = share.text();

@@ -38,6 +38,23 @@ class GuidanceTest {
     }
 
     @Test
+    void doesNotSuggestTheOppositeOfWhatWasTyped() {
+        assertThat(run(ExitCode.USAGE, "key", "reactivate")).contains("did you mean 'activate'?");
+        assertThat(run(ExitCode.USAGE, "key", "deactivat")).contains("did you mean 'deactivate'?");
+    }
+
+    @Test
+    void unsealSaysHowToOpenAnEncryptedShareAndDoesNotSubmitIt(@TempDir Path directory) throws Exception {
+        TrainingCertificates.write(directory);
+        Path share = Files.writeString(directory.resolve("alice.share"), "-----BEGIN CRATON SHARE FOR XDH-----\n");
+        Path settings = Files.writeString(directory.resolve("admin.conf"), "endpoint = https://127.0.0.1:1\n");
+        Path authority = directory.resolve(TrainingCertificates.AUTHORITY);
+
+        assertThat(run(ExitCode.USAGE, "unseal", "--config=" + settings, "--ca=" + authority, "--file=" + share))
+                .contains("encrypted to its custodian", "ceremony open");
+    }
+
+    @Test
     void loginSaysWhichCertificateItReplaces(@TempDir Path directory) throws Exception {
         ClientKey key = TrainingCertificates.write(directory);
         Path authority = directory.resolve(TrainingCertificates.AUTHORITY);

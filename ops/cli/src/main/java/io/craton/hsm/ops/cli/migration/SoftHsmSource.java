@@ -58,6 +58,10 @@ public final class SoftHsmSource implements Source {
 
     /** @param directory SoftHSM2's {@code directories.tokendir}, or the directory of one token in it */
     public static Source open(Path directory, @Nullable String label) throws SourceException {
+        if (Files.isRegularFile(directory)) {
+            throw new SourceException(
+                    directory + " is a file; give the directory that directories.tokendir names in softhsm2.conf");
+        }
         List<SoftHsmSource> tokens = new ArrayList<>();
         List<Path> candidates =
                 Stream.concat(Stream.of(directory), list(directory).stream()).toList();
