@@ -57,7 +57,12 @@ public final class KeyDates {
     }
 
     static Octets dateOf(long millis) {
-        String digits = LocalDate.ofEpochDay(millis / DAY_MILLIS).format(DateTimeFormatter.BASIC_ISO_DATE);
-        return Octets.copyOf(digits.getBytes(StandardCharsets.US_ASCII));
+        return encode(LocalDate.ofEpochDay(millis / DAY_MILLIS));
+    }
+
+    /** A CK_DATE has four digits for the year, so later dates become the last day of 9999. */
+    public static Octets encode(LocalDate date) {
+        LocalDate limited = date.getYear() > 9_999 ? LocalDate.of(9_999, 12, 31) : date;
+        return Octets.wrap(limited.format(DateTimeFormatter.BASIC_ISO_DATE).getBytes(StandardCharsets.US_ASCII));
     }
 }

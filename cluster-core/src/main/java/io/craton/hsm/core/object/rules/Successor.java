@@ -11,9 +11,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
@@ -131,19 +129,14 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
     private static Attributes moved(Attributes key, LocalDate today, Optional<LocalDate> created) {
         Optional<LocalDate> start = KeyDates.date(key, AttributeType.START_DATE);
         Attributes.Builder moved = key.toBuilder();
-        start.ifPresent(_ -> moved.put(AttributeType.START_DATE, text(today)));
+        start.ifPresent(_ -> moved.put(AttributeType.START_DATE, KeyDates.encode(today)));
         KeyDates.date(key, AttributeType.END_DATE)
                 .ifPresent(end -> moved.put(
                         AttributeType.END_DATE,
                         start.or(() -> created)
                                 .filter(first -> !first.isAfter(end))
-                                .map(first -> text(today.plusDays(ChronoUnit.DAYS.between(first, end))))
-                                .orElseGet(() -> end.isBefore(today) ? Octets.EMPTY : text(end))));
+                                .map(first -> KeyDates.encode(today.plusDays(ChronoUnit.DAYS.between(first, end))))
+                                .orElseGet(() -> end.isBefore(today) ? Octets.EMPTY : KeyDates.encode(end))));
         return moved.build();
-    }
-
-    private static Octets text(LocalDate date) {
-        LocalDate limited = date.getYear() > 9_999 ? LocalDate.of(9_999, 12, 31) : date;
-        return Octets.wrap(limited.format(DateTimeFormatter.BASIC_ISO_DATE).getBytes(StandardCharsets.US_ASCII));
     }
 }
