@@ -1,11 +1,5 @@
 package io.craton.hsm.core;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -28,15 +22,6 @@ public final class Sha256 {
     /** The digest in lower-case hexadecimal. */
     public static String hex(byte[] content) {
         return HexFormat.of().formatHex(newDigest().digest(content));
-    }
-
-    /** The digest of a file of any size, in lower-case hexadecimal. */
-    public static String hex(Path file) throws IOException {
-        MessageDigest digest = newDigest();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-            in.transferTo(OutputStream.nullOutputStream());
-        }
-        return HexFormat.of().formatHex(digest.digest());
     }
 
     /** Compares in constant time. */

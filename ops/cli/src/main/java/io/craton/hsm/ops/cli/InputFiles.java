@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.cli;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.ops.files.FileDigest;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,7 +84,7 @@ final class InputFiles {
     /** The SHA-256 of a file of any size, in hexadecimal. */
     static String digest(Path file) throws CliException {
         try {
-            return Sha256.hex(file);
+            return FileDigest.sha256(file);
         } catch (IOException e) {
             throw unreadable(file, e);
         }

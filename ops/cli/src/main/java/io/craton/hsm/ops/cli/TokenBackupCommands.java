@@ -2,10 +2,10 @@ package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.ops.files.FileDigest;
 import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -181,7 +181,7 @@ final class TokenBackupCommands {
             AdminClient client = client().patient();
             int target = slot == null ? firstEmptySlot(client) : slot;
             try (RequestBody body = new RequestBody()) {
-                String digest = Sha256.hex(file);
+                String digest = FileDigest.sha256(file);
                 addSecret(body.put("digest", digest));
                 pins.addTo(body);
                 if (label != null) {

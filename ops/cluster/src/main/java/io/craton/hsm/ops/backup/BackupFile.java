@@ -3,6 +3,7 @@ package io.craton.hsm.ops.backup;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.ops.files.FileDigest;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -42,7 +43,7 @@ public final class BackupFile {
     static Map<String, String> digests(Path directory) throws IOException {
         Map<String, String> digests = new TreeMap<>();
         for (Path file : files(directory)) {
-            digests.put(directory.relativize(file).toString(), Sha256.hex(file));
+            digests.put(directory.relativize(file).toString(), FileDigest.sha256(file));
         }
         return digests;
     }

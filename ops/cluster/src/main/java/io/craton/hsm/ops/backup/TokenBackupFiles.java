@@ -3,6 +3,7 @@ package io.craton.hsm.ops.backup;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.config.BackupSettings;
 import io.craton.hsm.ops.files.Directories;
+import io.craton.hsm.ops.files.FileDigest;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -49,7 +50,7 @@ public final class TokenBackupFiles {
                 Files.delete(draft);
                 throw tooLarge();
             }
-            String digest = Sha256.hex(draft);
+            String digest = FileDigest.sha256(draft);
             Directories.move(draft, file(operator, digest));
             return digest;
         } catch (IOException e) {
@@ -103,7 +104,7 @@ public final class TokenBackupFiles {
     public synchronized Taken take(String operator, String digest) throws BackupException {
         Path file = file(operator, digest);
         try {
-            if (!Sha256.hex(file).equals(digest)) {
+            if (!FileDigest.sha256(file).equals(digest)) {
                 throw new BackupException("the upload is incomplete, or does not have this digest");
             }
             Path taken = directory.resolve("restoring-" + System.nanoTime());

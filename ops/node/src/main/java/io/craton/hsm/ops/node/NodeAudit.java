@@ -2,7 +2,6 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.agreed.AgreedState;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -28,6 +27,7 @@ import io.craton.hsm.ops.audit.query.ClusterLogs;
 import io.craton.hsm.ops.audit.query.LocalLog;
 import io.craton.hsm.ops.audit.query.ProcessNames;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.files.FileDigest;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -142,7 +142,7 @@ final class NodeAudit implements AutoCloseable {
         Act act = Act.of(
                 "StartNode",
                 Act.detail("version", ProgramVersion.number()),
-                Act.detail("configuration", Sha256.hex(configuration.file())),
+                Act.detail("configuration", FileDigest.sha256(configuration.file())),
                 Act.detail("key_uses", settings.keyUses()));
         if (!log.write(entry(act.with(marker.details()), AuditEntry.SUCCESS))) {
             throw new NodeStartException(

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cert.build;
 
-import io.craton.hsm.core.Sha256;
+import io.craton.hsm.ops.files.FileDigest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,11 +52,13 @@ public final class BuildComparison {
         if (!Files.exists(first)) {
             return new Artefact(path, "", List.of("only in the second build"));
         }
-        String digest = Sha256.hex(first);
+        String digest = FileDigest.sha256(first);
         if (!Files.exists(second)) {
             return new Artefact(path, digest, List.of("only in the first build"));
         }
         return new Artefact(
-                path, digest, digest.equals(Sha256.hex(second)) ? List.of() : FileDifference.explain(first, second));
+                path,
+                digest,
+                digest.equals(FileDigest.sha256(second)) ? List.of() : FileDifference.explain(first, second));
     }
 }

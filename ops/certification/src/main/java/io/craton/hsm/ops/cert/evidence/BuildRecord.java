@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cert.evidence;
 
-import io.craton.hsm.core.Sha256;
+import io.craton.hsm.ops.files.FileDigest;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -40,7 +40,7 @@ public record BuildRecord(String certificate, String version, String jdk, List<E
         backends(repository).forEach(backend -> files.add(backend.resolve(PROVIDER)));
         List<Entry> entries = new ArrayList<>();
         for (Path file : files.stream().sorted().toList()) {
-            entries.add(new Entry(repository.relativize(file).toString(), Files.size(file), Sha256.hex(file)));
+            entries.add(new Entry(repository.relativize(file).toString(), Files.size(file), FileDigest.sha256(file)));
         }
         return new BuildRecord(validation.statement(), ProgramVersion.number(), jdk(jar), entries);
     }

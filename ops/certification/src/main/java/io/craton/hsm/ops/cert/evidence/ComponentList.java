@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cert.evidence;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.Sha256;
+import io.craton.hsm.ops.files.FileDigest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ public final class ComponentList {
                     .putArray("hashes")
                     .addObject()
                     .put("alg", "SHA-256")
-                    .put("content", Sha256.hex(backend.resolve(BuildRecord.PROVIDER)));
+                    .put("content", FileDigest.sha256(backend.resolve(BuildRecord.PROVIDER)));
         }
         String openSsl = openSslIn(repository.resolve(BuildRecord.LIBRARY));
         add(components, "openssl", "pkg:generic/openssl@" + openSsl).put("version", openSsl);
