@@ -83,7 +83,12 @@ public final class UnsealPage {
     private void submit(Context context) throws IOException {
         try (Form form = CsrfGuard.read(context).orElseGet(Form::new)) {
             if (!BrowserOrigin.isOwn(context.req())) {
-                show(context, 403, "", true, Optional.of("The form did not come from this console."));
+                show(
+                        context,
+                        403,
+                        "",
+                        true,
+                        Optional.of("The form did not come from this console. Nothing was changed."));
                 return;
             }
             UnauthenticatedCaller caller = new UnauthenticatedCaller(context.ip(), List.of(), Optional.empty());

@@ -89,7 +89,7 @@ class KeyCeremonyIT {
         Path state = directory.resolve("tpm");
         SoftwareTpm tpm = new SoftwareTpm(state);
         String settings = "cluster.key-protection.tpm { tcti = \"" + tpm.tcti() + "\", pcrs = [7] }\n"
-                + "admin.operators.roles += { group = \"ou=approvers\", roles = [ approver, security-officer ] }";
+                + "admin.operators.roles += { group = \"ou=officers\", roles = [ approver, security-officer ] }";
         try (tpm;
                 TestCluster cluster = TestCluster.up(1, home -> configure(home, settings))) {
             AdminProgram admin = admin(cluster);
@@ -120,7 +120,7 @@ class KeyCeremonyIT {
         assertThat(unprepared.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(unprepared.err()).contains("no attestation key");
         admin.done("attest certify --self-signed");
-        cluster.makeOperator("approver", "approvers");
+        cluster.makeOperator("approver", "officers");
         admin.done("approval require cluster-key.protect 1");
 
         Path out = directory.resolve("ceremony");
