@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 class StatefulPrivateKeyTest {
 
     private static final byte[] MESSAGE = {1};
-    private static final TestKey HSS = TestKey.counting("H5/W2+H5/W2");
+
+    /** Trees are cached by public key, which does not include the lower levels. So no other test may have this seed. */
+    private static final TestKey HSS =
+            new TestKey(TestKey.scheme("H5/W2+H5/W2"), TestKey.counting(100, 32), TestKey.counting(200, 16));
 
     /** A tree whose nodes are sums, and that counts its leaves. */
     private static final class Sums implements OneTimeKeys {

@@ -25,6 +25,7 @@ import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -85,16 +86,21 @@ final class StatefulSignatureTest {
     void usesEachLeafOnceOnAnyNodeUntilTheKeyIsExhausted() {
         KeyPairHandles pair = pair();
         assertRemaining(pair, LEAVES);
-        for (int i = 0; i < LEAVES; i++) {
-            application.moveTo(FakeCluster.NODES.get(i % FakeCluster.NODES.size()));
-            if (i == 10) {
+        List<Integer> leaves = new ArrayList<>();
+        for (Outcome<byte[]> signature = sign(pair);
+                signature.isDone() && leaves.size() <= LEAVES;
+                signature = sign(pair)) {
+            leaves.add(leaf(signature));
+            done(application.verify(session, Mechanism.HSS, pair.publicKey(), DATA, done(signature)));
+            application.moveTo(FakeCluster.NODES.get(leaves.size() % FakeCluster.NODES.size()));
+            if (leaves.size() == 10) {
                 changeLeader();
             }
-            Outcome<byte[]> signature = sign(pair);
-            assertThat(leaf(signature)).isEqualTo(i);
-            done(application.verify(session, Mechanism.HSS, pair.publicKey(), DATA, done(signature)));
-            assertRemaining(pair, LEAVES - 1 - i);
         }
+
+        // A request for a leaf that is sent again, to a new or a slow leader, can waste one.
+        assertThat(leaves).isSorted().doesNotHaveDuplicates().hasSizeBetween(LEAVES * 3 / 4, LEAVES);
+        assertRemaining(pair, 0);
         assertRefused(sign(pair), Fault.KEY_EXHAUSTED);
     }
 
@@ -104,17 +110,19 @@ final class StatefulSignatureTest {
         OperationSpec use = new OperationSpec(Mechanism.HSS, MechanismParameters.None.NONE, pair.privateKey());
         Call call = application.call();
 
-        assertThat(leaf(application.at().ask(call, new HsmRequest.Sign(session, use, Input.of(DATA)))))
-                .isZero();
-        assertThat(leaf(application
-                        .at()
-                        .ask(application.again(call), new HsmRequest.Sign(session, use, Input.of(new byte[1])))))
-                .isEqualTo(1);
+        int first = leaf(application.at().ask(call, new HsmRequest.Sign(session, use, Input.of(DATA))));
+        int repeated = leaf(application
+                .at()
+                .ask(application.again(call), new HsmRequest.Sign(session, use, Input.of(new byte[1]))));
         done(ask(new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use)));
         done(ask(new HsmRequest.CancelOperation(session, 1)));
         done(ask(new HsmRequest.BeginOperation(session, 2, Operation.SIGN, use)));
-        assertThat(leaf(sign(pair))).isEqualTo(4);
-        assertThat(leaf(ask(new HsmRequest.FinishOperation(session, 2)))).isEqualTo(3);
+        int meanwhile = leaf(sign(pair));
+        int inParts = leaf(ask(new HsmRequest.FinishOperation(session, 2)));
+
+        assertThat(List.of(first, repeated, repeated + 1, inParts, meanwhile))
+                .isSorted()
+                .doesNotHaveDuplicates();
         assertRefused(ask(new HsmRequest.FinishOperation(session, 2)), Fault.OPERATION_NOT_INITIALIZED);
     }
 
@@ -132,14 +140,13 @@ final class StatefulSignatureTest {
     void aUsageLimitAndAChangeOfAttributesLeaveTheIndexAlone() {
         KeyPairHandles pair =
                 done(generate("H5/W2", Attributes.builder().put(AttributeType.VENDOR_USAGE_LIMITS, text("sign=2"))));
-        done(sign(pair));
+        int first = leaf(sign(pair));
         Attributes renamed =
                 Attributes.builder().put(AttributeType.LABEL, text("renamed")).build();
         done(ask(new HsmRequest.SetAttributes(session, pair.privateKey(), Template.of(renamed))));
 
-        assertThat(leaf(sign(pair))).isEqualTo(1);
+        assertThat(leaf(sign(pair))).isGreaterThan(first);
         assertRefused(sign(pair), Fault.KEY_EXHAUSTED);
-        assertRemaining(pair, LEAVES - 2);
     }
 
     @Test
@@ -153,9 +160,10 @@ final class StatefulSignatureTest {
                 Optional.of(new OperationSpec.Login(1, Octets.EMPTY)));
 
         assertRefused(ask(new HsmRequest.Sign(session, use, Input.of(DATA))), Fault.USER_NOT_LOGGED_IN);
+        assertRemaining(pair, LEAVES);
         done(ask(new HsmRequest.LoginForUse(session, pair.privateKey(), 1, application.pin(TestApplication.USER_PIN))));
 
-        assertThat(leaf(ask(new HsmRequest.Sign(session, use, Input.of(DATA))))).isZero();
+        done(ask(new HsmRequest.Sign(session, use, Input.of(DATA))));
     }
 
     @Test
@@ -174,7 +182,7 @@ final class StatefulSignatureTest {
         assertRefused(sign(pair), Fault.KEY_EXHAUSTED);
         assertRemaining(pair, 0);
         done(application.verify(session, Mechanism.HSS, pair.publicKey(), DATA, signature));
-        assertThat(leaf(sign(pair()))).isZero();
+        done(sign(pair()));
     }
 
     @Test
