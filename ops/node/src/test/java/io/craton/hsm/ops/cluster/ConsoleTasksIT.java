@@ -111,7 +111,7 @@ class ConsoleTasksIT {
 
         openTheKey(page);
         follow(page, "Public key and certificates");
-        assertThat(page.locator("pre").textContent()).startsWith("-----BEGIN PUBLIC KEY-----");
+        assertThat(page.locator("pre").first().textContent()).startsWith("-----BEGIN PUBLIC KEY-----");
         button(page, "Create CSR").click();
         submit(page);
         assertThat(page.waitForDownload(() -> button(page, "Download").click()).path())
