@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.SoftHsm;
+import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.SoftwareTpm;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.status.NodeReport;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -98,11 +100,12 @@ class KeyCeremonyIT {
 
             tpm.run("clear -c p");
             restart(cluster, "sealed");
+            Path keyFile = NodeConfiguration.load(cluster.home().resolve("n1/node.conf"))
+                    .cluster()
+                    .keyFile();
+            byte[] ofClearedTpm = Files.readAllBytes(keyFile);
             unseal(cluster, admin, "alice", "bob");
-            await().atMost(PATIENCE)
-                    .until(() -> admin.json("cluster key protection")
-                            .path("complete")
-                            .asBoolean());
+            await().atMost(PATIENCE).until(() -> !Arrays.equals(Files.readAllBytes(keyFile), ofClearedTpm));
             restart(cluster, "serving");
         }
     }
