@@ -27,8 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a key usage report on this machine, from verified copies of the logs. Not thread-safe. */
 final class VerifiedKeyUsage {
-    /** The nodes need a few seconds to sign the newest records. */
-    private static final Duration SIGNING_TIME = Duration.ofSeconds(15);
+    /**
+     * The nodes need a few seconds to sign the newest records. After a node has failed, each checkpoint waits ten seconds
+     * for it, and a record may have just missed one.
+     */
+    private static final Duration SIGNING_TIME = Duration.ofSeconds(45);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 

@@ -159,7 +159,7 @@ class KilledNodeIT {
         AdminProgram admin = AdminProgram.demo(cluster, directory);
         Path auditor = cluster.home().resolve("operators/auditor");
         String asAuditor = " --certificate " + auditor + ".pem --private-key " + auditor + ".key";
-        await().atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
+        await().atMost(SOON.multipliedBy(4)).untilAsserted(() -> {
             AdminProgram.Ended search = admin.run("audit search --key over-tls --application web --limit 5");
             assertThat(search.out()).contains("127.0.0.1", "Sign").doesNotContain(" " + VICTIM + " ");
             AdminProgram.Ended usage = admin.run("key usage over-tls --since 15m --verify" + asAuditor);
