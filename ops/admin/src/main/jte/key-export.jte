@@ -12,7 +12,7 @@
 !{boolean isSecret = main.path("objectClass").asText().equals("secret-key");}
 @if(frame.may(AdminOperation.KEY_EXPORT) && isReadable)
   @template.ui.dialog(frame = frame, label = "Export", title = "Export the key", action = path + "/export", cli = "craton-admin key export" + selection + " --format pkcs12 --file FILE", content = @`
-    <p class="muted">Whoever has the file and its password has the key. The HSM cannot suspend, limit or audit that copy.</p>
+    <p class="muted">Anyone with the file and its password has the key. The HSM cannot suspend, limit or audit that copy.</p>
     @template.ui.select(label = "Format", name = "format", options = isSecret ? List.of("pkcs12", "PKCS#12 (Java keystore)") : List.of("pkcs12", "PKCS#12, also for Java", "pem", "PEM with certificates", "pkcs8", "PKCS#8 (DER)", "jks", "JKS (weak encryption)"))
     @template.ui.field(label = "Password of the file", name = "password", type = "password", required = true, pattern = ".{12,}", hint = "At least 12 characters.")
   `)

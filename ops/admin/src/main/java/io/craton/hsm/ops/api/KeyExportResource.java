@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * that the same session could not read through PKCS#11.
  */
 final class KeyExportResource {
-    /** Whoever has the file can guess its password without a limit. */
+    /** The password of a stolen file can be guessed without a limit. */
     static final int MIN_PASSWORD_CHARS = 12;
 
     private static final int MAX_CHAIN = 8;

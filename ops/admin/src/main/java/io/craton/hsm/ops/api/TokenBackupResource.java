@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the backup of one token. Whoever can open it has all keys of the token, including those that are not
+ * Creates the backup of one token. Anyone who can open it has all keys of the token, including those that are not
  * extractable. It therefore needs the consent of the node's configuration, both PINs, and an approval ({@link
  * SeparationOfDuties}).
  */

@@ -45,7 +45,7 @@ public final class UnknownCommand {
                         .orElse(""));
     }
 
-    /** Whoever types "reactivate" means "activate", although its opposite "deactivate" is more similar. */
+    /** "reactivate" means "activate", although its opposite "deactivate" is more similar. */
     private static boolean repeats(String typed, String name) {
         return typed.equals("re" + name);
     }

@@ -43,7 +43,7 @@ public record TokenManifest(
         return JSON.writeValueAsBytes(this);
     }
 
-    /** Whoever knows the secret of a backup can write any manifest, so every field is checked. */
+    /** A manifest can be forged with the secret of its backup, so every field is checked. */
     static TokenManifest decode(byte[] bytes) throws BackupException {
         TokenManifest manifest;
         try {
