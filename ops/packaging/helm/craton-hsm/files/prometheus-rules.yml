@@ -146,6 +146,14 @@ groups:
           summary: "Disk space is low: {{ $labels.subject }}"
           description: "Move old backups off the node, or enlarge the volume."
           runbook: docs/operate/alerts/disk-space-low.md
+      - alert: CratonAuditLogFilling
+        expr: craton:alert_start_timestamp_seconds:min{id="audit-log-filling"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An audit log is filling up: {{ $labels.subject }}"
+          description: "Save its records with 'craton-admin audit export --confirm', or give the log more space."
+          runbook: docs/operate/alerts/audit-log-filling.md
       - alert: CratonCertificateExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="certificate-expiring"}
         for: 5m

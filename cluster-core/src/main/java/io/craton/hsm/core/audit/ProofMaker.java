@@ -83,6 +83,40 @@ public final class ProofMaker {
         ranges.add(CompactRange.EMPTY);
     }
 
+    /**
+     * Starts after the leaves of {@code omitted}, which are not available. Call this before the first leaf.
+     *
+     * @throws IllegalStateException if the proof needs any of these leaves
+     */
+    public void skip(CompactRange omitted) {
+        passed = omitted.size();
+        for (int i = 0; i < subtrees.size(); i++) {
+            Subtree subtree = subtrees.get(i);
+            if (subtree.from() < passed) {
+                ranges.set(i, part(omitted, subtree.from(), Math.min(subtree.to(), passed)));
+            }
+        }
+    }
+
+    /** The roots of {@code range} that together cover exactly the leaves from {@code from} to {@code to}. */
+    private static CompactRange part(CompactRange range, long from, long to) {
+        List<Octets> roots = new ArrayList<>();
+        long covered = 0;
+        long start = 0;
+        for (Octets root : range.roots()) {
+            long leaves = Long.highestOneBit(range.size() - start);
+            if (from <= start && start + leaves <= to) {
+                roots.add(root);
+                covered += leaves;
+            }
+            start += leaves;
+        }
+        if (covered != to - from) {
+            throw new IllegalStateException("the first " + range.size() + " leaves are needed");
+        }
+        return new CompactRange(covered, roots);
+    }
+
     /** Processes the hash of the next leaf. */
     public void accept(Octets leaf) {
         for (int i = 0; i < subtrees.size(); i++) {

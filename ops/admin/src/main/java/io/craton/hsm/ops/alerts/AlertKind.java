@@ -120,6 +120,13 @@ public enum AlertKind {
             SHORT,
             "Disk space is low",
             "Move old backups off the node, or enlarge the volume."),
+    AUDIT_LOG_FILLING(
+            "audit-log-filling",
+            WARNING,
+            NODE,
+            NONE,
+            "An audit log is filling up",
+            "Save its records with 'craton-admin audit export --confirm', or give the log more space."),
     CERTIFICATE_EXPIRING(
             "certificate-expiring",
             WARNING,

@@ -182,13 +182,7 @@ public final class AlertMonitor implements AutoCloseable {
                         cluster.failureTolerance().quorum()))
                 .ifPresent(found::add);
         found.addAll(rejections.check(rejectedCalls.get(), nanos));
-        node.audit()
-                .problems()
-                .forEach(it -> found.add(new Finding(
-                        AlertKind.AUDIT_LOG_PROBLEM,
-                        it.node(),
-                        it.message(),
-                        it.node().equals(self))));
+        found.addAll(ClusterChecks.ofAudit(node.audit().problems(), cluster));
         return found;
     }
 

@@ -8,6 +8,7 @@ import io.craton.hsm.ops.api.ClusterView;
 import io.craton.hsm.ops.api.ClusterView.Member;
 import io.craton.hsm.ops.api.ClusterView.Node;
 import io.craton.hsm.ops.api.ClusterView.Replica;
+import io.craton.hsm.ops.audit.AuditProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -125,6 +126,22 @@ final class ClusterChecks {
             }
         }
         return found;
+    }
+
+    /** The audit tree keeps the key and the last anchor of a removed node, whose silence is no problem. */
+    static List<Finding> ofAudit(List<AuditProblem> problems, ClusterView cluster) {
+        return problems.stream()
+                .filter(problem -> problem.kind() != AuditProblem.Kind.SILENT
+                        || cluster.nodes().stream().anyMatch(node -> node.name().equals(problem.node())))
+                .map(problem -> new Finding(
+                        switch (problem.kind()) {
+                            case FAULT, SILENT -> AlertKind.AUDIT_LOG_PROBLEM;
+                            case FILLING -> AlertKind.AUDIT_LOG_FILLING;
+                        },
+                        problem.node(),
+                        problem.message(),
+                        problem.node().equals(cluster.answeredBy())))
+                .toList();
     }
 
     /** A cluster without a backup has {@code maxAge} to make its first one. */

@@ -301,12 +301,10 @@ public final class OperatorSignInService implements AutoCloseable {
                 yield SignIn.refused(Reason.PROVIDER_UNAVAILABLE, "the audit log of this node cannot be written");
             }
             case SignIn.Refused(var refusal) -> {
-                LOG.warn("refused a sign-in from {}: {}, {}", source.text(), refusal.reason(), refusal.detail());
-                trail.refused(
-                        new Actor.Person("", source.text()),
-                        Act.of(SIGN_IN, Act.detail("detail", refusal.detail())),
-                        refusal.reason().name(),
-                        "");
+                if (trail.refusedAnonymous(
+                        source.text(), Act.of(SIGN_IN), refusal.reason().name(), refusal.detail(), "")) {
+                    LOG.warn("refused a sign-in from {}: {}, {}", source.text(), refusal.reason(), refusal.detail());
+                }
                 yield result;
             }
             // The result is logged after the one-time code is checked.

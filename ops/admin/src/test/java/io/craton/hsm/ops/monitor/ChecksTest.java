@@ -16,6 +16,7 @@ import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.api.ClusterView;
+import io.craton.hsm.ops.audit.AuditProblem;
 import io.craton.hsm.ops.config.AlertSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +88,21 @@ class ChecksTest {
     void withoutAQuorumItIsNoNewsThatANodeDoesNotServe() {
         assertThat(found(node("n1", 0, Role.FOLLOWER, 1_000, false), silent("n2"), silent("n3")))
                 .containsExactly("no-quorum prod", "node-unreachable n2", "node-unreachable n3");
+    }
+
+    @Test
+    void theSilenceOfARemovedNodeIsNoAuditProblem() {
+        ClusterView cluster = ClusterView.of("prod", "n1", List.of(leader(2), silent("n2")), List.of());
+        List<AuditProblem> problems = List.of(
+                new AuditProblem(AuditProblem.Kind.FILLING, "n1", "Filling."),
+                new AuditProblem(AuditProblem.Kind.SILENT, "n2", "Silent."),
+                new AuditProblem(AuditProblem.Kind.SILENT, "removed", "Silent."),
+                new AuditProblem(AuditProblem.Kind.FAULT, "removed-after-an-attack", "Modified."));
+
+        assertThat(ClusterChecks.ofAudit(problems, cluster))
+                .extracting(it -> it.kind().id() + " " + it.subject())
+                .containsExactly(
+                        "audit-log-filling n1", "audit-log-problem n2", "audit-log-problem removed-after-an-attack");
     }
 
     @Test

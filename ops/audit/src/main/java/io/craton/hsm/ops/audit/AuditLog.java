@@ -35,8 +35,10 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     /** The queue capacity, at about 500 bytes per record. It exceeds what a node can produce within {@link #LAG}. */
     static final int MAX_WAITING = 16_384;
 
+    /** The size at which a segment is closed. */
+    static final long SEGMENT_BYTES = 64L * 1024 * 1024;
+
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
-    private static final long SEGMENT_BYTES = 64L * 1024 * 1024;
     private static final int USUAL_RECORD_BYTES = 400;
     private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(1);
 

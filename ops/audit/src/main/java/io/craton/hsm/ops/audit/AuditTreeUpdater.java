@@ -270,7 +270,8 @@ public final class AuditTreeUpdater implements AutoCloseable {
         List<AuditProblem> problems =
                 new ArrayList<>(TreeStatus.of(seen, clock.instant()).problems());
         if (!alarm.isEmpty() && seen.log(node).map(NodeLog::broken).orElse("").isEmpty()) {
-            problems.add(new AuditProblem(node, "The node is not updating the audit tree: " + alarm + "."));
+            problems.add(new AuditProblem(
+                    AuditProblem.Kind.FAULT, node, "The node is not updating the audit tree: " + alarm + "."));
         }
         return problems;
     }

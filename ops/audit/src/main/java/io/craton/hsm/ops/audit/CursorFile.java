@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /** A durable position in the log, stored as a sequence number. One thread may move it; any thread may read it. */
 final class CursorFile {
@@ -32,6 +33,11 @@ final class CursorFile {
 
     long record() {
         return record;
+    }
+
+    /** When the position last moved; the epoch if it never has. */
+    Instant movedAt() {
+        return Instant.ofEpochMilli(file.toFile().lastModified());
     }
 
     /** The new position is durable when this returns. */

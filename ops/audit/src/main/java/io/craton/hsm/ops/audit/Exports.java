@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.MerkleHash;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Tracks up to which record an auditor has confirmed the export of this node's log. Thread-safe. */
@@ -24,6 +25,11 @@ public final class Exports {
     /** The sequence number of the last confirmed record; 0 if there is none. */
     public long confirmed() {
         return cursor.record();
+    }
+
+    /** The time of the last confirmation; the epoch if there is none. */
+    public Instant confirmedAt() {
+        return cursor.movedAt();
     }
 
     /**

@@ -31,23 +31,18 @@ public final class Lines implements AutoCloseable {
     }
 
     public static Lines of(Path file) throws IOException {
-        BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file));
+        return from(file, 0);
+    }
+
+    /** Reads the lines that start at or after {@code offset}, which counts uncompressed bytes. */
+    static Lines from(Path file, long offset) throws IOException {
+        InputStream in = new BufferedInputStream(Files.newInputStream(file));
         try {
             in.mark(2);
             boolean compressed = in.read() == GZIP_FIRST && in.read() == GZIP_SECOND;
             in.reset();
-            return new Lines(compressed ? new GZIPInputStream(in, BUFFER_BYTES) : in);
-        } catch (IOException | RuntimeException e) {
-            in.close();
-            throw e;
-        }
-    }
-
-    /** Reads the lines of an uncompressed file that start at or after {@code offset}. */
-    static Lines from(Path file, long offset) throws IOException {
-        InputStream in = Files.newInputStream(file);
-        Lines lines = new Lines(in);
-        try {
+            in = compressed ? new GZIPInputStream(in, BUFFER_BYTES) : in;
+            Lines lines = new Lines(in);
             if (offset > 0) {
                 // Skip the rest of a line that started before the offset.
                 in.skipNBytes(offset - 1);

@@ -96,7 +96,7 @@ final class NewestFirst {
     private Optional<RecordLine> scan(Part part, long from, long to) throws IOException {
         Optional<RecordLine> oldest = Optional.empty();
         Deque<RecordLine> latest = new ArrayDeque<>();
-        try (Lines lines = part.isCompressed() ? Lines.of(part.file()) : Lines.from(part.file(), from)) {
+        try (Lines lines = SegmentFiles.read(part.file(), from)) {
             while (part.isCompressed() || lines.wholeBytes() < to) {
                 Optional<byte[]> line = lines.next();
                 if (line.isEmpty()) {

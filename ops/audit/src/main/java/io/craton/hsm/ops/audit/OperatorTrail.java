@@ -3,10 +3,14 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.Printable;
 import io.craton.hsm.core.id.SlotId;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -14,6 +18,16 @@ import java.util.function.Supplier;
 public final class OperatorTrail {
     private static final ScopedValue<Actor.Person> PERSON = ScopedValue.newInstance();
 
+    /** The window in which the records of callers without a credential are limited. */
+    static final Duration ANONYMOUS_WINDOW = Duration.ofMinutes(10);
+
+    /** The limit for all addresses together, for each reason: about 1 MB a day in a compressed log. */
+    static final int MAX_ANONYMOUS_RECORDS = 100;
+
+    private final DenialLimiter ofAddress = new DenialLimiter(DenialLimiter.MAX_RECORDS, ANONYMOUS_WINDOW);
+    private final DenialLimiter ofAllAddresses = new DenialLimiter(MAX_ANONYMOUS_RECORDS, ANONYMOUS_WINDOW);
+    private final DenialLimiter summaries = new DenialLimiter(1, DenialLimiter.WINDOW);
+    private final AtomicLong suppressed = new AtomicLong();
     private final AuditTrail trail;
     private final Clock clock;
     private final Function<SlotId, String> tokens;
@@ -71,8 +85,34 @@ public final class OperatorTrail {
         return trail.write(new AuditEntry(clock.instant(), Actor.Itself.NODE, act, result, ""));
     }
 
-    /** Records a refused request asynchronously. */
+    /** Records a refused request of a known operator asynchronously. */
     public void refused(Actor.Person person, Act act, String reason, String request) {
         var _ = trail.writeSoon(new AuditEntry(clock.instant(), person, act, reason, request));
+    }
+
+    /**
+     * Records a refused request of a caller without a credential, asynchronously. Anyone can cause these, so beyond a
+     * limit they are only counted.
+     *
+     * @param detail why the request was refused; it is shortened
+     * @return whether it got a record; if not, it should not be logged either
+     */
+    public boolean refusedAnonymous(String source, Act act, String reason, String detail, String request) {
+        Instant now = clock.instant();
+        if (ofAddress.admit(source, reason, now).isEmpty()
+                || ofAllAddresses.admit("", reason, now).isEmpty()) {
+            suppressed.incrementAndGet();
+            return false;
+        }
+        Act explained = act.with(List.of(Act.detail("detail", Printable.shortened(detail))));
+        refused(new Actor.Person("", source), explained, reason, request);
+        return true;
+    }
+
+    /** Records how many anonymous requests got no record, at most once a minute. Call this regularly. */
+    public void recordSuppressed() {
+        if (suppressed.get() > 0 && summaries.admit("", "", clock.instant()).isPresent()) {
+            byItself(Act.of("SuppressRecords", Act.detail("anonymous_refusals", suppressed.getAndSet(0))));
+        }
     }
 }

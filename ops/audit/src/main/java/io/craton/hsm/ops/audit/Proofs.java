@@ -99,6 +99,7 @@ public final class Proofs {
 
     private List<Octets> path(ProofMaker maker) throws IOException, AuditLogException {
         try (TreeCheck.Leaves leaves = tree.leaves()) {
+            maker.skip(tree.omitted());
             for (Optional<TreeCheck.Leaf> leaf = leaves.next(); leaf.isPresent(); leaf = leaves.next()) {
                 maker.accept(leaf.get().signed().leaf());
             }

@@ -17,6 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -73,12 +76,14 @@ final class SegmentFiles {
 
     private static List<Path> list(Path directory, String prefix) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            List<Path> all = files.filter(
-                            file -> file.getFileName().toString().matches(prefix + "\\d{18}\\.jsonl(\\.gz)?"))
-                    .sorted()
-                    .toList();
+            Predicate<String> isSegment =
+                    Pattern.compile(prefix + "\\d{18}\\.jsonl(\\.gz)?").asMatchPredicate();
+            Set<Path> all = files.filter(
+                            file -> isSegment.test(file.getFileName().toString()))
+                    .collect(Collectors.toSet());
             return all.stream()
                     .filter(file -> isCompressed(file) || !all.contains(compressed(file)))
+                    .sorted()
                     .toList();
         }
     }
@@ -106,27 +111,26 @@ final class SegmentFiles {
         return read(segment, 0);
     }
 
-    /** Opens a segment at {@code offset}. A compressed segment is read from its start. */
+    /** Opens a segment at the first line that starts at or after {@code offset}, counted without compression. */
     static Lines read(Path segment, long offset) throws IOException {
         try {
-            return isCompressed(segment) ? Lines.of(segment) : Lines.from(segment, offset);
+            return Lines.from(segment, offset);
         } catch (NoSuchFileException e) {
             if (isCompressed(segment)) {
                 throw e;
             }
-            return Lines.of(compressed(segment));
+            return Lines.from(compressed(segment), offset);
         }
     }
 
     /**
-     * Compresses every segment except the newest. A crash leaves the original, the compressed file or both; if both
+     * Compresses segments that are no longer appended to. A crash leaves the original, the compressed file or both; if both
      * exist, the compressed file is used.
      */
-    void compress() throws IOException {
+    void compress(List<Path> closed) throws IOException {
         deleteUnfinished();
-        List<Path> all = list();
-        for (Path segment : all.subList(0, Math.max(0, all.size() - 1))) {
-            if (!isCompressed(segment)) {
+        for (Path segment : closed) {
+            if (!isCompressed(segment) && Files.size(segment) > 0) {
                 PrivateFile.replace(compressed(segment), out -> {
                     GZIPOutputStream packed = new FastGzipStream(out);
                     Files.copy(segment, packed);
@@ -160,10 +164,9 @@ final class SegmentFiles {
         }
     }
 
-    /** The sequence number of a segment's first record. */
+    /** The sequence number of a segment's first record, or the index of a tree file's first anchor. */
     static long first(Path segment) {
-        return Long.parseLong(
-                segment.getFileName().toString().replace(COMPRESSED, "").replace(SUFFIX, ""));
+        return Long.parseLong(segment.getFileName().toString().replaceAll("\\D", ""));
     }
 
     /** Finds the end of the log in the newest segment, or in the previous one if a crash left the newest empty. */

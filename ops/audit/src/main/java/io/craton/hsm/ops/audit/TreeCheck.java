@@ -26,7 +26,12 @@ final class TreeCheck {
     /** Used in place of a node name in findings about the tree. */
     static final String TREE = "tree";
 
-    private record Copy(Path file, long begin, long end) {}
+    /** @param before the tree without the anchors of this file */
+    private record Copy(Path file, CompactRange before, long end) {
+        long begin() {
+            return before.size();
+        }
+    }
 
     private final List<NoteKey> keys;
     private final Consumer<Finding> findings;
@@ -52,7 +57,7 @@ final class TreeCheck {
             follow(file, heads(file));
         }
         copies.sort(Comparator.comparingLong(Copy::begin).thenComparing(Copy::end, Comparator.reverseOrder()));
-        long size = 0;
+        long size = omitted().size();
         for (Copy copy : copies) {
             if (copy.begin() > size) {
                 report(size, copy.begin() - 1, "anchors missing");
@@ -65,6 +70,11 @@ final class TreeCheck {
                         sizeOfAll(), signed - 1, "anchors missing at the end, although a checkpoint covers them"));
     }
 
+    /** The part of the tree before the oldest file, whose anchors retention may have deleted. */
+    CompactRange omitted() {
+        return copies.isEmpty() ? CompactRange.EMPTY : copies.getFirst().before();
+    }
+
     private long sizeOfAll() {
         return copies.stream().mapToLong(Copy::end).max().orElse(0);
     }
@@ -72,14 +82,14 @@ final class TreeCheck {
     /** Notes what the other files must agree with, before any of them is followed. */
     private void noteBorders(Path file) throws IOException {
         CompactRange range = CompactRange.EMPTY;
-        long begin = 0;
+        CompactRange before = range;
         try (Lines lines = Lines.of(file)) {
             for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
                 TreeLine next = TreeLine.parse(line.get());
                 range = next.after(range);
                 if (next instanceof TreeLine.Begin) {
-                    begin = range.size();
-                    agree(begin, range.root());
+                    before = range;
+                    agree(before.size(), before.root());
                 }
             }
         } catch (CorruptRecordException e) {
@@ -87,11 +97,11 @@ final class TreeCheck {
         }
         agree(range.size(), range.root());
         for (Checkpoint.Signed head : heads(file).values()) {
-            if (head.checkpoint().size() < begin || head.checkpoint().size() > range.size()) {
+            if (head.checkpoint().size() < before.size() || head.checkpoint().size() > range.size()) {
                 agree(head.checkpoint().size(), head.checkpoint().root());
             }
         }
-        copies.add(new Copy(file, begin, range.size()));
+        copies.add(new Copy(file, before, range.size()));
     }
 
     private void agree(long size, Octets root) {

@@ -39,17 +39,17 @@ public record TreeStatus(SortedMap<String, String> broken, List<String> silent) 
         return Stream.concat(
                         broken.entrySet().stream()
                                 .map(it -> new AuditProblem(
+                                        AuditProblem.Kind.FAULT,
                                         it.getKey(),
                                         "The audit log was modified or rolled back: the node " + it.getValue()
                                                 + ". Keep a copy of its data directory and investigate.")),
                         silent.stream()
                                 .map(it -> new AuditProblem(
+                                        AuditProblem.Kind.SILENT,
                                         it,
                                         "The node has not anchored its audit log for "
                                                 + AuditTreeUpdater.SILENCE.toMinutes()
-                                                + " minutes. If it was removed permanently, run: craton-admin audit renew "
-                                                + it
-                                                + ".")))
+                                                + " minutes. Check whether it is running.")))
                 .toList();
     }
 }

@@ -43,7 +43,12 @@ public final class Verification {
             Optional<Octets> head,
             long anchored,
             Optional<Anchor> signed,
-            Instant omittedUntil) {}
+            Instant omittedUntil) {
+        private boolean isSigned() {
+            return signed.filter(anchor -> first <= anchor.last() && anchor.last() <= anchored)
+                    .isPresent();
+        }
+    }
 
     /**
      * @param findings at most {@link #MAX_LISTED}
@@ -88,18 +93,38 @@ public final class Verification {
         for (var node : files.nodes().entrySet()) {
             logs.add(check(node.getKey(), node.getValue(), tree));
         }
+        // One signed anchor protects all earlier records of its node through the hash chain, so old ones may be gone.
+        long omitted = tree.omitted().size();
+        if (omitted > 0 && logs.stream().anyMatch(log -> !log.isSigned())) {
+            add(new Finding(TreeCheck.TREE, 0, omitted - 1, "anchors missing"));
+        }
         return new Result(logs, List.copyOf(findings), found, files.others(), tree.latest());
     }
 
     private Log check(String node, List<LogFiles.Part> parts, TreeCheck tree) throws IOException {
         try (TreeCheck.Leaves leaves = tree.leaves()) {
             signed = Optional.empty();
-            omittedUntil = Instant.MIN;
             long first = parts.getFirst().begin().sequence();
+            omittedUntil = first > 1 && tree.omitted().size() > 0 ? firstAnchorTime(node, tree) : Instant.MIN;
             long size = tree.latest().map(head -> head.checkpoint().size()).orElse(0L);
             return check(node, parts, new AnchorCheck(node, () -> next(leaves, node, size, first), this::add));
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        }
+    }
+
+    /** The anchors that are gone are not later than this. */
+    private static Instant firstAnchorTime(String node, TreeCheck tree) throws IOException {
+        try (TreeCheck.Leaves leaves = tree.leaves()) {
+            for (Optional<TreeCheck.Leaf> leaf = leaves.next(); leaf.isPresent(); leaf = leaves.next()) {
+                if (leaf.get().isOf(node)) {
+                    return leaf.get().signed().anchor().time();
+                }
+            }
+            return Instant.MAX;
+        } catch (CorruptRecordException e) {
+            // Already reported by the tree check.
+            return Instant.MAX;
         }
     }
 

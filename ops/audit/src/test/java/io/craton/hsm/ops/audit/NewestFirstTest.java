@@ -39,7 +39,7 @@ class NewestFirstTest {
                 segment.append(ByteBuffer.wrap(records(count)));
             }
         }
-        files.compress();
+        files.compress(files.list().subList(0, files.list().size() - 1));
         assertThat(files.list().getLast().toFile().length()).isGreaterThan(NewestFirst.STEP_BYTES);
     }
 
@@ -110,7 +110,7 @@ class NewestFirstTest {
         SegmentFiles files = new SegmentFiles(directory);
         // Simulate a crash before the first record of the newest segment.
         files.begin(head.sequence() + 1).close();
-        files.compress();
+        files.compress(files.list().subList(0, files.list().size() - 1));
         try (AuditLog log = AuditLog.open(directory, "n1", Clock.systemUTC())) {
             assertThat(log.head()).isEqualTo(head);
             assertThat(log.write(new AuditEntry(START, Actor.Itself.NODE, Act.of("After"), AuditEntry.SUCCESS, "")))

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.core.audit.CompactRange;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,5 +117,40 @@ class ProofsTest {
                 .isInstanceOf(CorruptRecordException.class);
         assertThatThrownBy(() -> changed(proofs().ofRecord("n1", 1), "\"record_path\":[\"", "\"record_path\":[\"00"))
                 .isInstanceOf(CorruptRecordException.class);
+    }
+
+    /** Leaves the tree files as retention does when it deletes the files with the first anchors. */
+    private void deleteOldestAnchors(long count) throws IOException {
+        for (String node : List.of("n1", "n2", "n3")) {
+            Path file = SegmentFiles.tree(cluster.directory(node)).getFirst();
+            Deque<String> lines = new ArrayDeque<>(Files.readAllLines(file));
+            CompactRange range = CompactRange.EMPTY;
+            while (range.size() < count) {
+                range = TreeLine.parse(lines.removeFirst().getBytes(StandardCharsets.UTF_8))
+                        .after(range);
+            }
+            Files.write(file, new TreeLine.Begin(range).text());
+            Files.write(file, lines, StandardOpenOption.APPEND);
+        }
+    }
+
+    @Test
+    void verifiesAndProvesWithoutTheOldestAnchors() throws Exception {
+        for (long deleted = 1; deleted <= old.checkpoint().size(); deleted++) {
+            deleteOldestAnchors(deleted);
+
+            assertThat(cluster.findings()).isEmpty();
+            assertThat(sent(proofs().ofRecord("n2", 14)).flaw(cluster.keys())).isEmpty();
+            assertThat(sent(proofs().ofGrowth(old, checkpoint())).flaw(cluster.keys()))
+                    .isEmpty();
+        }
+        assertThatThrownBy(() -> proofs().ofRecord("n1", 1)).hasMessageContaining("not covered by a checkpoint");
+    }
+
+    @Test
+    void aLogNeedsAtLeastOneOfItsAnchors() throws Exception {
+        deleteOldestAnchors(cluster.tree().size() - 1);
+
+        assertThat(cluster.findings()).singleElement().asString().endsWith("anchors missing");
     }
 }

@@ -74,8 +74,7 @@ final class AuditCommands {
     @Command(
             name = "renew",
             description = {
-                "Allow a node to start a new audit log after an integrity failure or the loss of its"
-                        + " disk. For a removed node, clear the alert about its log.",
+                "Allow a node to start a new audit log after an integrity failure or the loss of its" + " disk.",
                 "The earlier failure remains on record in the audit tree."
             })
     static final class Renew extends AdminCommand {

@@ -31,6 +31,7 @@ import java.util.zip.GZIPInputStream;
 final class AuditCopy {
 
     private static final String COMPRESSED = ".gz";
+    private static final int MAX_LISTINGS = 5;
     private static final int COMPARED_BYTES = 256 * 1024;
     private static final Predicate<String> RECORDS =
             Pattern.compile("\\d+\\.jsonl(\\.gz)?").asMatchPredicate();
@@ -55,7 +56,7 @@ final class AuditCopy {
     static AuditCopy copyTree(AdminClient client, Path parent) throws CliException, IOException {
         JsonNode all = client.call(AdminOperation.AUDIT_LIST_FILES);
         AuditCopy copy = of(client, all.path("node").asText(), "", parent);
-        copy.fetch(all, RECORDS.negate());
+        copy.fetchCurrent(all, RECORDS.negate());
         return copy;
     }
 
@@ -89,7 +90,23 @@ final class AuditCopy {
     }
 
     void copyRecords() throws CliException, IOException {
-        fetch(client.call(AdminOperation.AUDIT_LIST_FILES), RECORDS);
+        fetchCurrent(client.call(AdminOperation.AUDIT_LIST_FILES), RECORDS);
+    }
+
+    /** Lists the files again if the node has compressed or deleted one since it was listed. */
+    private void fetchCurrent(JsonNode listed, Predicate<String> filter) throws CliException, IOException {
+        JsonNode all = listed;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                fetch(all, filter);
+                return;
+            } catch (CliException e) {
+                if (!e.hasKind("not-found") || attempt == MAX_LISTINGS) {
+                    throw e;
+                }
+            }
+            all = client.call(AdminOperation.AUDIT_LIST_FILES);
+        }
     }
 
     /**

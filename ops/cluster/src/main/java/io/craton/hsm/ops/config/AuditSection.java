@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.config;
 
 import io.craton.hsm.ops.audit.KeyUses;
+import io.craton.hsm.ops.audit.RetentionPolicy;
+import io.craton.hsm.ops.audit.RetentionPolicy.WhenFull;
 import io.craton.hsm.ops.config.NodeConfiguration.Audit;
 import io.craton.hsm.ops.config.NodeConfiguration.HttpReceiver;
 import io.craton.hsm.ops.config.NodeConfiguration.Syslog;
@@ -14,8 +16,7 @@ final class AuditSection {
 
     private static final long MEGABYTE = 1024 * 1024;
 
-    /** The size of two segments, because the newest segment is never deleted. */
-    private static final int MIN_MEGABYTES = 128;
+    private static final int MIN_MEGABYTES = (int) (RetentionPolicy.MIN_BYTES / MEGABYTE);
 
     private static final String BEFORE_REPLY = "before-reply";
 
@@ -25,8 +26,7 @@ final class AuditSection {
         Audit audit = new Audit(
                 keyUses(section),
                 section.flag("key-labels", true),
-                section.integer("keep-megabytes", MIN_MEGABYTES, Integer.MAX_VALUE, 0) * MEGABYTE,
-                section.flag("keep-unconfirmed", false),
+                retention(section),
                 section.has("syslog") ? Optional.of(syslog(section.section("syslog"))) : Optional.empty(),
                 receiver(section, "open-telemetry"),
                 section.has("checkpoint-file")
@@ -35,6 +35,22 @@ final class AuditSection {
                 receiver(section, "witness"));
         section.refuseUnknownKeys();
         return audit;
+    }
+
+    private static RetentionPolicy retention(Section section) {
+        WhenFull whenFull =
+                switch (section.word("when-full", List.of("alert-and-delete", "delete", "stop"), "alert-and-delete")) {
+                    case "delete" -> WhenFull.DELETE;
+                    case "stop" -> WhenFull.STOP;
+                    default -> WhenFull.ALERT_AND_DELETE;
+                };
+        if (whenFull == WhenFull.STOP && section.has("keep-megabytes")) {
+            section.refuse("keep-megabytes", "cannot be combined with when-full = stop, which keeps all records");
+        }
+        return new RetentionPolicy(
+                section.integer("keep-megabytes", MIN_MEGABYTES, Integer.MAX_VALUE, 0) * MEGABYTE,
+                whenFull,
+                section.flag("keep-unconfirmed", false));
     }
 
     private static KeyUses keyUses(Section section) {

@@ -13,6 +13,7 @@ import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.gateway.Application;
 import io.craton.hsm.gateway.ApplicationLimits;
 import io.craton.hsm.ops.audit.KeyUses;
+import io.craton.hsm.ops.audit.RetentionPolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -230,8 +231,6 @@ public record NodeConfiguration(
     /**
      * The audit log of this node.
      *
-     * @param keepBytes the size above which the oldest records are deleted; 0 keeps all records
-     * @param keepsUnconfirmed whether records are kept until an auditor confirms their export
      * @param syslog a syslog collector to forward records to
      * @param openTelemetry an OpenTelemetry collector to forward records to
      * @param checkpointFile a file to append checkpoints to
@@ -240,8 +239,7 @@ public record NodeConfiguration(
     public record Audit(
             KeyUses keyUses,
             boolean keyLabels,
-            long keepBytes,
-            boolean keepsUnconfirmed,
+            RetentionPolicy retention,
             Optional<Syslog> syslog,
             Optional<HttpReceiver> openTelemetry,
             Optional<Path> checkpointFile,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.ops.audit.KeyUses;
+import io.craton.hsm.ops.audit.RetentionPolicy;
+import io.craton.hsm.ops.audit.RetentionPolicy.WhenFull;
 import io.craton.hsm.ops.config.NodeConfiguration.Audit;
 import io.craton.hsm.ops.config.NodeConfiguration.HttpReceiver;
 import java.net.URI;
@@ -28,13 +30,12 @@ class AuditSectionTest {
     }
 
     @Test
-    void forwardsAndDeletesNothingByDefault() throws Exception {
+    void forwardsNothingAndBoundsTheLogByDefault() throws Exception {
         assertThat(files.load().audit())
                 .isEqualTo(new Audit(
                         KeyUses.BATCHED,
                         true,
-                        0,
-                        false,
+                        new RetentionPolicy(RetentionPolicy.AUTOMATIC, WhenFull.ALERT_AND_DELETE, false),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
@@ -63,7 +64,7 @@ class AuditSectionTest {
                 .with("audit.checkpoint-file", "checkpoints")
                 .load()
                 .audit();
-        assertThat(audit.keepsUnconfirmed()).isTrue();
+        assertThat(audit.retention().keepsUnconfirmed()).isTrue();
         assertThat(audit.openTelemetry())
                 .contains(new HttpReceiver(
                         URI.create("https://collector.example:4318/v1/logs"),
@@ -76,5 +77,18 @@ class AuditSectionTest {
     void refusesAnAddressOpenToEavesdropping() {
         files.with("audit.witness.url", "\"http://witness.example/\"");
         assertThatThrownBy(files::load).hasMessageContaining("audit.witness.url: expected an https URL");
+    }
+
+    @Test
+    void keepsEverythingOnlyWithoutASizeLimit() throws Exception {
+        assertThat(files.with("audit.when-full", "stop")
+                        .load()
+                        .audit()
+                        .retention()
+                        .whenFull())
+                .isEqualTo(WhenFull.STOP);
+
+        files.with("audit.keep-megabytes", "1024");
+        assertThatThrownBy(files::load).hasMessageContaining("cannot be combined with when-full = stop");
     }
 }

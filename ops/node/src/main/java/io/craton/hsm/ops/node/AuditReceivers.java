@@ -20,6 +20,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -78,9 +79,9 @@ record AuditReceivers(List<Forwarder> forwarders, List<CheckpointPublisher> publ
                 : Set.of();
     }
 
-    /** The sequence number of the last record that all destinations have received. */
-    long settled() {
-        return forwarders.stream().mapToLong(Forwarder::settled).min().orElse(Long.MAX_VALUE);
+    /** The sequence number of the last record that all destinations have received; empty without any. */
+    OptionalLong settled() {
+        return forwarders.stream().mapToLong(Forwarder::settled).min();
     }
 
     @Override

@@ -32,13 +32,13 @@ import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 final class NodeAudit implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
     private static final long STEP_MILLIS = 1_000;
-    private static final long RETENTION_MILLIS = 60_000;
+    private static final long RETENTION_MILLIS = 10_000;
 
     private final AuditLog log;
     private final AuditTreeUpdater tree;
@@ -123,7 +123,7 @@ final class NodeAudit implements AutoCloseable {
                     tree,
                     tree.files(directory, log),
                     Exports.open(directory),
-                    new Retention(directory, log, clock, configuration.audit().keepBytes()),
+                    new Retention(directory, log, clock, configuration.audit().retention()),
                     started.add(AuditReceivers.start(configuration, directory, log, tree::published)),
                     clock,
                     configuration.audit());
@@ -177,7 +177,7 @@ final class NodeAudit implements AutoCloseable {
     void follow(Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state) {
         var _ = steps.scheduleWithFixedDelay(() -> step(state), STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
         var _ = retentionExecutor.scheduleWithFixedDelay(
-                this::deleteOld, RETENTION_MILLIS, RETENTION_MILLIS, TimeUnit.MILLISECONDS);
+                this::housekeeping, RETENTION_MILLIS, RETENTION_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void step(Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state) {
@@ -198,26 +198,29 @@ final class NodeAudit implements AutoCloseable {
         failure = message;
     }
 
-    private void deleteOld() {
+    private void housekeeping() {
         try {
-            long sent = Math.min(tree.anchored(), receivers.settled());
-            retention.apply(settings.keepsUnconfirmed() ? Math.min(sent, exports.confirmed()) : sent);
+            operators.recordSuppressed();
+            retention.apply(new Retention.Progress(
+                    tree.anchored(), receivers.settled(), exports.confirmed(), exports.confirmedAt()));
         } catch (IOException | RuntimeException e) {
-            LOG.error("cannot delete old audit records", e);
+            LOG.error("cannot delete old audit records: {}", e.toString());
         }
     }
 
     /** The audit log problems of all nodes, as far as this node knows. */
     List<AuditProblem> problems() {
-        return Stream.concat(
-                        log.isWritable()
-                                ? Stream.empty()
-                                : Stream.of(new AuditProblem(
-                                        log.head().node(),
-                                        "The audit log cannot be written, so the node rejects all audited operations."
-                                                + " Check its disk.")),
-                        tree.problems().stream())
-                .toList();
+        String node = log.head().node();
+        List<AuditProblem> problems = new ArrayList<>();
+        if (!log.isWritable()) {
+            problems.add(new AuditProblem(
+                    AuditProblem.Kind.FAULT,
+                    node,
+                    "The audit log cannot be written, so the node rejects all audited operations. Check its disk."));
+        }
+        problems.addAll(tree.problems());
+        retention.warning().ifPresent(it -> problems.add(new AuditProblem(AuditProblem.Kind.FILLING, node, it)));
+        return problems;
     }
 
     /** False while this node rejects audited operations. */

@@ -104,6 +104,7 @@ final class AlertTriggers {
                 new Caused(victim, set(CLOCK_NANOS, Duration.ofMinutes(1).toNanos()));
             case DISK_SPACE_LOW -> new Caused(victim, set(FREE_MEGABYTES, 99));
             case DISK_ALMOST_FULL -> new Caused(victim, set(FREE_MEGABYTES, 19));
+            case AUDIT_LOG_FILLING -> new Caused(victim, set(FREE_MEGABYTES, 300));
             case CERTIFICATE_EXPIRING -> new Caused(" on " + victim, addAuthorityWithDaysLeft(5));
             case CERTIFICATE_EXPIRED -> new Caused(" on " + victim, addAuthorityWithDaysLeft(-5));
             case TLS_FILES_REJECTED ->

@@ -244,9 +244,9 @@ public final class UnsealService {
 
     private Result wrong(Act act, String detail, Submission by) {
         limiter.failed(by.person().source());
-        LOG.warn("rejected an attempt to unseal from {}: {}", by.person().source(), detail);
-        trail.refused(
-                by.person(), act.with(List.of(Act.detail("detail", detail))), Reason.WRONG_SECRET.name(), by.request());
+        if (trail.refusedAnonymous(by.person().source(), act, Reason.WRONG_SECRET.name(), detail, by.request())) {
+            LOG.warn("rejected an attempt to unseal from {}: {}", by.person().source(), detail);
+        }
         return new Refused(Reason.WRONG_SECRET, detail);
     }
 }
