@@ -1,6 +1,8 @@
 package io.craton.hsm.core.lifecycle;
 
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -64,13 +66,26 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
     }
 
     /**
-     * The rule that forbids this use, if any. No state makes a key usable before its start. Decryption with raw RSA
-     * is the same computation as signing, so only an active key may do it.
+     * The rule that forbids this use, if any. No state makes a key usable before its start. Only an active key may do
+     * what {@linkplain Mechanism#alsoDoes amounts to} signing. Other such uses are the only way to read existing data,
+     * so only a suspension forbids them: it can be lifted.
      */
-    public Optional<KeyRule> checkUse(Operation operation, Mechanism mechanism, long millis) {
+    public Optional<KeyRule> checkUse(
+            Operation operation, Mechanism mechanism, MechanismParameters parameters, long millis) {
         KeyState state = stateAt(millis);
-        boolean isPermitted = state.permits(operation) && millis >= startMillis && !mechanism.signsBy(operation);
-        return isPermitted ? Optional.empty() : checkActive(millis);
+        boolean doesMore = mechanism
+                .alsoDoes(operation, parameters)
+                .filter(other -> other == Operation.SIGN || state == KeyState.SUSPENDED)
+                .isPresent();
+        return state.permits(operation) && millis >= startMillis && !doesMore ? Optional.empty() : checkActive(millis);
+    }
+
+    /** The rule that forbids a change or a copy, if any. A stopped key keeps only the uses that it had. */
+    public Optional<KeyRule> checkChange(Attributes before, Attributes after, long millis) {
+        boolean isStopped = recorded != KeyState.ACTIVE || millis >= endMillis;
+        return isStopped && LimitedOperation.anyGained(before, after)
+                ? Optional.of(KeyRule.INACTIVE_KEY_GAINS_USE)
+                : Optional.empty();
     }
 
     /** The rule that forbids a use that needs an active key, if any. */

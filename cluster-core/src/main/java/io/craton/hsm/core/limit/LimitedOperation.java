@@ -45,6 +45,13 @@ public enum LimitedOperation {
         return flags.stream().anyMatch(key::flag);
     }
 
+    /** Whether a change of a key sets an attribute that permits an operation. */
+    public static boolean anyGained(Attributes before, Attributes after) {
+        return Arrays.stream(values())
+                .flatMap(operation -> operation.flags.stream())
+                .anyMatch(use -> after.flag(use) && !before.flag(use));
+    }
+
     /** The type that an operation counts as. Empty for operations that use no key. */
     public static Optional<LimitedOperation> of(Operation operation) {
         return Optional.ofNullable(

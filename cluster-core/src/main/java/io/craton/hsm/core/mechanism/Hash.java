@@ -69,4 +69,17 @@ public enum Hash {
     List<String> standardHmacBackends() {
         return backends.equals(BackendOrder.EVERY) ? BackendOrder.NATIVE : backends;
     }
+
+    /** The length of an input block. HMAC replaces a longer key by its digest (FIPS 198-1, section 4). */
+    public int blockBytes() {
+        return switch (this) {
+            case SHA_1, SHA_224, SHA_256 -> 64;
+            case SHA_384, SHA_512, SHA_512_224, SHA_512_256 -> 128;
+            case SHA3_224 -> 144;
+            case SHA3_256, SHAKE_256 -> 136;
+            case SHA3_384 -> 104;
+            case SHA3_512 -> 72;
+            case SHAKE_128 -> 168;
+        };
+    }
 }

@@ -5,8 +5,6 @@ import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The limits of TLS 1.2 parameters. The keys and IVs of a connection are cut from one key block. A caller who could
@@ -31,10 +29,8 @@ final class TlsParameterRules {
     private static final Set<Hash> HASHES = EnumSet.of(Hash.SHA_256, Hash.SHA_384, Hash.SHA_512);
 
     /** The labels of TLS itself. An exporter with one of them would reveal the connection's keys. */
-    private static final Set<Octets> OWN_LABELS = Stream.of(
-                    "client finished", "server finished", "master secret", "extended master secret", "key expansion")
-            .map(label -> Octets.copyOf(label.getBytes(StandardCharsets.US_ASCII)))
-            .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> OWN_LABELS =
+            Set.of("client finished", "server finished", "master secret", "extended master secret", "key expansion");
 
     private TlsParameterRules() {}
 
@@ -52,12 +48,19 @@ final class TlsParameterRules {
                         kind == Kind.TLS_EXPORT
                                 && !label.isEmpty()
                                 && label.length() <= MAX_LABEL_BYTES
-                                && !OWN_LABELS.contains(label)
+                                && !beginsWithOwnLabel(label, randoms)
                                 && areRandoms(randoms)
                                 && (context == null || context.length() <= MAX_CONTEXT_BYTES);
                     case MechanismParameters.TlsFinished(Hash hash, int bytes, boolean _) ->
                         kind == Kind.TLS_FINISHED && bytes >= MIN_FINISHED_BYTES && bytes <= hash.bytes();
                 };
+    }
+
+    /** Nothing separates the label from the randoms, so a label can continue in them. */
+    private static boolean beginsWithOwnLabel(Octets label, Octets randoms) {
+        String input = new String(label.toByteArray(), StandardCharsets.ISO_8859_1)
+                + new String(randoms.toByteArray(), StandardCharsets.ISO_8859_1);
+        return OWN_LABELS.stream().anyMatch(input::startsWith);
     }
 
     private static boolean areRandoms(Octets randoms) {

@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters.None;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -94,9 +95,10 @@ final class KeyStateTest {
 
         assertThat(LongStream.of(START - 1, START, END - 1, END).mapToObj(validity::stateAt))
                 .containsExactly(before, recorded, recorded, after);
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.AES_CBC, START - 1))
+        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.AES_CBC, None.NONE, START - 1))
                 .isPresent();
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.AES_CBC, END)).isEmpty();
+        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.AES_CBC, None.NONE, END))
+                .isEmpty();
     }
 
     @Test
@@ -110,9 +112,9 @@ final class KeyStateTest {
     void allowsRawRsaDecryptionOnlyWhileActive() {
         KeyValidity validity = KeyValidity.of(DATED);
 
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.RSA_X_509, START))
+        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.RSA_X_509, None.NONE, START))
                 .isEmpty();
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.RSA_X_509, END))
+        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.RSA_X_509, None.NONE, END))
                 .contains(KeyRule.KEY_DEACTIVATED);
     }
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.crypto.engine.PartialOperation;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param end the pace of the final step; the other steps are always quick
  * @param keys the operation's key, or the keys whose values were added to a digest
  */
-record ActiveOperation(Operation operation, Mechanism mechanism, Pace end, PartialOperation parts, List<KeyInUse> keys)
+record ActiveOperation(Operation operation, OperationSpec use, Pace end, PartialOperation parts, List<KeyInUse> keys)
         implements AutoCloseable {
     /** A key that the operation uses, and a check of whether it still may. */
     record KeyInUse(ObjectHandle handle, ObjectResolver.Resolved resolved) {
@@ -28,7 +28,7 @@ record ActiveOperation(Operation operation, Mechanism mechanism, Pace end, Parti
     ActiveOperation with(KeyInUse key) {
         return new ActiveOperation(
                 operation,
-                mechanism,
+                use,
                 end,
                 parts,
                 Stream.concat(keys.stream(), Stream.of(key)).toList());

@@ -13,7 +13,6 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import io.craton.hsm.crypto.engine.UsableKey;
@@ -126,7 +125,7 @@ final class DataPlane {
             Pace pace,
             OperationSpec use,
             Computation<T> work) {
-        return key -> charge.pay(object, use.mechanism()) instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+        return key -> charge.pay(object, use) instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
                 ? Outcome.refused(fault)
                 : charge.parameters(use, key)
                         .flatMap(
@@ -155,8 +154,7 @@ final class DataPlane {
                 session,
                 use.key(),
                 resolved -> allowed(resolved, operation, use)
-                        .flatMap(_ -> access.states()
-                                .permits(call, session.slot(), resolved.object(), operation, use.mechanism()))
+                        .flatMap(_ -> access.states().permits(call, session.slot(), resolved.object(), operation, use))
                         .flatMap(_ -> budget.spend(call, session.slot(), resolved.object(), operation, use.mechanism()))
                         .flatMap(_ -> work.apply(resolved)));
     }
@@ -206,7 +204,9 @@ final class DataPlane {
         if (operation == Operation.DIGEST) {
             return crypto.begin(operation, use.mechanism(), use.parameters(), null)
                     .flatMap(parts -> session.begin(
-                            number, new ActiveOperation(operation, use.mechanism(), Pace.QUICK, parts, List.of())));
+                            number,
+                            new ActiveOperation(
+                                    operation, use, Pace.QUICK, new KeyDigest(parts, use.mechanism()), List.of())));
         }
         UsageBudget.Charge charge = limits.charge(call, session.handle().slot(), use.key(), operation);
         return withGrant(
@@ -219,7 +219,7 @@ final class DataPlane {
                                 number,
                                 new ActiveOperation(
                                         operation,
-                                        use.mechanism(),
+                                        use,
                                         pace(operation, use),
                                         parts,
                                         List.of(new ActiveOperation.KeyInUse(use.key(), resolved))))));
@@ -312,15 +312,9 @@ final class DataPlane {
                     if (!session.replaceOperation(number, begun, next)) {
                         return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
                     }
-                    try (Secret value = object.material().orElseThrow()) {
-                        return dispatcher
-                                .onCallerThread(
-                                        call,
-                                        Pace.QUICK,
-                                        () -> value.withBytes(
-                                                bytes -> next.parts().update(bytes, 0, bytes.length)))
-                                .map(_ -> Outcome.Unit.UNIT);
-                    }
+                    return dispatcher
+                            .onCallerThread(call, Pace.QUICK, () -> ((KeyDigest) next.parts()).update(object))
+                            .map(_ -> Outcome.Unit.UNIT);
                 });
     }
 
@@ -377,11 +371,7 @@ final class DataPlane {
             Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
         return access.states()
                 .permits(
-                        call,
-                        session.handle().slot(),
-                        key.resolved().object(),
-                        operation.operation(),
-                        operation.mechanism());
+                        call, session.handle().slot(), key.resolved().object(), operation.operation(), operation.use());
     }
 
     /** The grants may have changed since the operation began. */

@@ -14,6 +14,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.rules.Reading;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.engine.UsableKey;
@@ -200,5 +202,10 @@ final class EdgeObject implements AutoCloseable {
                 key.close();
             }
         }
+    }
+
+    /** Whether applications can read the value of this secret key. */
+    boolean isReadable() {
+        return ObjectRules.reading(attributes(), AttributeType.VALUE) == Reading.MATERIAL;
     }
 }

@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.fault.Fault;
@@ -13,7 +14,7 @@ import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
-import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -58,7 +59,7 @@ final class KeyStateGate {
     }
 
     /** Refused: KEY_FUNCTION_NOT_PERMITTED; NO_MAJORITY if this node cannot know the state. */
-    Outcome<Outcome.Unit> permits(Call call, SlotId slot, EdgeObject key, Operation operation, Mechanism mechanism) {
+    Outcome<Outcome.Unit> permits(Call call, SlotId slot, EdgeObject key, Operation operation, OperationSpec use) {
         if (key.isAlwaysActive()) {
             return Outcome.OK;
         }
@@ -67,8 +68,18 @@ final class KeyStateGate {
                 .flatMap(validity -> {
                     long now = time.millis();
                     call.rules().noteState(validity.stateAt(now));
-                    return call.rules().enforce(validity.checkUse(operation, mechanism, now));
+                    return call.rules().enforce(validity.checkUse(operation, use.mechanism(), use.parameters(), now));
                 });
+    }
+
+    /** Checks a copy of a key, or a change of a session key. Refused: ATTRIBUTE_READ_ONLY. */
+    Outcome<Attributes> mayBecome(Call call, SlotId slot, EdgeObject key, Attributes after) {
+        if (!LimitedOperation.anyGained(key.attributes(), after)) {
+            return Outcome.done(after);
+        }
+        return validity(call, slot, key)
+                .flatMap(validity -> call.rules().enforce(validity.checkChange(key.attributes(), after, time.millis())))
+                .map(_ -> after);
     }
 
     /** A wrapped key could be unwrapped without its state, so only an active key may leave the token. */

@@ -122,7 +122,7 @@ final class KeyTransport {
             Outcome<Outcome.Unit> added = access.openKey(call, session, handle)
                     .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
                             .flatMap(_ -> access.states()
-                                    .permits(call, session.slot(), other.object(), Operation.DERIVE, use.mechanism()))
+                                    .permits(call, session.slot(), other.object(), Operation.DERIVE, use))
                             .flatMap(_ -> call.rules()
                                     .enforce(ObjectRules.checkDeriveInput(
                                             use.parameters(), other.object().attributes())))
@@ -144,9 +144,7 @@ final class KeyTransport {
             ObjectResolver.Resolved base,
             List<ObjectResolver.Resolved> others,
             Template template) {
-        List<Attributes> sources = Stream.concat(Stream.of(base), others.stream())
-                .map(resolved -> resolved.object().attributes())
-                .toList();
+        List<Attributes> sources = sources(base, others);
         return ObjectRules.derived(use.mechanism(), base.object().attributes(), template)
                 .flatMap(attributes -> call.rules()
                         .enforce(ObjectRules.checkDerive(use.mechanism(), sources, attributes)
@@ -165,6 +163,9 @@ final class KeyTransport {
             List<ObjectResolver.Resolved> others,
             Template template) {
         return ObjectRules.derivedData(base.object().attributes(), template)
+                .flatMap(attributes -> call.rules()
+                        .enforce(ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
+                        .map(_ -> attributes))
                 .flatMap(attributes -> derived(call, session, use, others, template.attributes())
                         .flatMap(value -> {
                             try (value) {
@@ -224,6 +225,10 @@ final class KeyTransport {
                 }
             }
         }
+    }
+
+    private static List<Attributes> sources(ObjectResolver.Resolved base, List<ObjectResolver.Resolved> others) {
+        return attributesOf(Stream.concat(Stream.of(base), others.stream()).toList());
     }
 
     private static List<Attributes> attributesOf(List<ObjectResolver.Resolved> keys) {

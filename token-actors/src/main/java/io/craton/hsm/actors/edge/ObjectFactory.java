@@ -239,6 +239,8 @@ final class ObjectFactory {
                         .flatMap(here -> access.grants()
                                 .checkCopy(call, here, resolved.object().attributes()))
                         .flatMap(_ -> ObjectRules.copied(resolved.object().attributes(), changes))
+                        .flatMap(attributes ->
+                                access.states().mayBecome(call, session.slot(), resolved.object(), attributes))
                         .flatMap(attributes -> access.states().copied(call, source, attributes))
                         .flatMap(attributes -> sessions.mayBecome(
                                         call, session, resolved.object().attributes(), attributes)

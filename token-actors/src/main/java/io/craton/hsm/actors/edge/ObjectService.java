@@ -227,7 +227,7 @@ final class ObjectService {
             return changeOnToken(call, session, handle, changes);
         }
         return access.open(call, session, handle)
-                .flatMap(resolved -> changed(call, session, resolved.object().attributes(), changes))
+                .flatMap(resolved -> changed(call, session, resolved.object(), changes))
                 .flatMap(next -> registry.owner(call, session.slot(), handle)
                         .flatMap(owner -> inOwner(
                                 call,
@@ -273,9 +273,14 @@ final class ObjectService {
                 replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo));
         if (result instanceof Outcome.Refused<Result>(Fault fault)
                 && (fault == Fault.ATTRIBUTE_READ_ONLY || fault == Fault.ACTION_PROHIBITED)) {
-            facts(call, session, handle).flatMap(before -> changed(call, session, before, changes));
+            access.open(call, session, handle).flatMap(before -> changed(call, session, before.object(), changes));
         }
         return result.map(_ -> Outcome.Unit.UNIT);
+    }
+
+    private Outcome<Attributes> changed(Call call, SessionHandle session, EdgeObject object, Attributes changes) {
+        return changed(call, session, object.attributes(), changes)
+                .flatMap(after -> access.states().mayBecome(call, session.slot(), object, after));
     }
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, Attributes before, Attributes changes) {

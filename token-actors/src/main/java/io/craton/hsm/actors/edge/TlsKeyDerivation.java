@@ -59,7 +59,11 @@ final class TlsKeyDerivation {
                         .map(master -> new TlsKeys(List.of(master), version(premaster))));
     }
 
-    private static byte[] version(ObjectResolver.Resolved premaster) {
+    /** Any key of 48 bytes can be passed as a premaster secret, so one that cannot be read always has TLS 1.2. */
+    private byte[] version(ObjectResolver.Resolved premaster) {
+        if (!premaster.object().isReadable() || !access.mayUseValue(premaster.object())) {
+            return new byte[] {3, 3};
+        }
         try (Secret value = premaster.object().material().orElseThrow()) {
             return value.withBytes(bytes -> Arrays.copyOf(bytes, VERSION_BYTES));
         }

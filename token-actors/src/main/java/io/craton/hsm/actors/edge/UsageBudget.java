@@ -12,7 +12,6 @@ import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.HeldUses;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.crypto.engine.UsableKey;
@@ -72,12 +71,13 @@ final class UsageBudget {
         }
 
         /** May wait for the token, so call it without a crypto permit. Refused: KEY_EXHAUSTED. */
-        Outcome<Outcome.Unit> pay(EdgeObject key, Mechanism mechanism) {
+        Outcome<Outcome.Unit> pay(EdgeObject key, OperationSpec use) {
             if (isPaid || key.limits().isEmpty()) {
                 return Outcome.OK;
             }
-            Outcome<Outcome.Unit> own = count(key, operation);
-            return own.isDone() && mechanism.signsBy(operation) ? count(key, Operation.SIGN) : own;
+            Optional<Operation> other = use.mechanism().alsoDoes(operation, use.parameters());
+            return count(key, operation)
+                    .flatMap(_ -> other.map(it -> count(key, it)).orElse(Outcome.OK));
         }
 
         private Outcome<Outcome.Unit> count(EdgeObject key, Operation countedAs) {

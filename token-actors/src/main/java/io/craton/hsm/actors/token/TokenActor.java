@@ -222,7 +222,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             case TokenMessage.SetUserPin it -> pins.setUserPin(state, it);
             case TokenMessage.ChangePin it -> pins.changePin(state, it);
             case TokenMessage.ChangeAttributes it ->
-                enqueue(now -> reader.changed(now, it), answering(true, it.replyTo()));
+                enqueue(now -> reader.changed(now, it, environment.time().millis()), answering(true, it.replyTo()));
             case TokenMessage.RestoreToken it ->
                 enqueue(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
             case TokenMessage.ChangeKeyState it -> changeKeyState(it);

@@ -15,6 +15,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -305,7 +306,7 @@ final class TokenReader {
     /**
      * Decides an attribute change: checks the object rules against the current attributes, then runs the state machine.
      */
-    Decision<TokenEvent> changed(TokenState state, TokenMessage.ChangeAttributes it) {
+    Decision<TokenEvent> changed(TokenState state, TokenMessage.ChangeAttributes it, long nowMillis) {
         Decision<TokenEvent> earlier = TokenMachine.decide(state, new TokenCommand.FindResult(it.cause()));
         if (!(earlier instanceof Decision.Accepted<TokenEvent>)) {
             return earlier;
@@ -317,10 +318,13 @@ final class TokenReader {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
         Attributes current = withLimits(object.get(), state);
+        KeyValidity validity = KeyValidity.of(state.lifecycles().states().overlayWithOriginals(it.object(), current));
         Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
                 .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
                         .or(() -> keyPolicy.get().checkChange(current, next))
-                        .or(() -> KeyDates.checkChange(current, next).filter(_ -> KeyDates.areEnforced(level.get())))
+                        .or(() -> KeyDates.checkChange(current, next)
+                                .or(() -> validity.checkChange(current, next, nowMillis))
+                                .filter(_ -> KeyDates.areEnforced(level.get())))
                         .map(rule -> Outcome.<Attributes>refused(rule.fault()))
                         .orElseGet(() -> Outcome.done(next)));
         return switch (changed) {

@@ -71,6 +71,7 @@ class TlsKeyDerivationTest {
                 .put(ObjectClass.SECRET_KEY)
                 .put(KeyType.GENERIC_SECRET)
                 .put(AttributeType.DERIVE, true)
+                .putAll(readable(true, false))
                 .build();
         Secret value = application.at().secrets().take(Octets.ofHex(PREMASTER).toByteArray());
         return done(application

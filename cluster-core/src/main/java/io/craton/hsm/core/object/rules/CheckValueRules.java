@@ -3,6 +3,8 @@ package io.craton.hsm.core.object.rules;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -28,11 +30,11 @@ final class CheckValueRules {
     }
 
     /**
-     * A short, unreadable key gets no check value regardless of its template, because three bytes would reveal too
-     * much.
+     * A very short or long key that cannot be read gets no check value regardless of its template, because three bytes
+     * of its SHA-1 digest would reveal too much.
      */
     static Outcome<Attributes> checked(Attributes object, Octets computed) {
-        if (isSecretKey(object) && !KeyUse.digestible(object).isDone()) {
+        if (isSecretKey(object) && (KeyLimits.areOn(object) || KeyUse.isRevealedBy(Hash.SHA_1, object))) {
             return Outcome.done(
                     object.toBuilder().remove(AttributeType.CHECK_VALUE).build());
         }

@@ -6,6 +6,7 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -16,17 +17,45 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Additional rules of C_DeriveKey for mechanisms whose output contains the base key, and for the mechanism that derives
- * data.
+ * Additional rules of C_DeriveKey: its output must not reveal the keys that it is computed from, or keys that they are
+ * meant to protect.
  */
 final class DerivedObjects {
     private DerivedObjects() {}
+
+    /** @param sources the base key, and then the keys that the parameters name */
+    static Optional<KeyRule> check(Mechanism mechanism, List<Attributes> sources, Attributes derived) {
+        if (mechanism.algorithm() == Algorithm.HASHED_KEY
+                && KeyUse.isRevealedBy(mechanism.hash().orElseThrow(), sources.getFirst())) {
+            return Optional.of(KeyRule.HASH_REVEALS_KEY);
+        }
+        if (sources.stream().anyMatch(source -> protectsOutput(mechanism, source)) && canBeFoundOut(derived)) {
+            return Optional.of(KeyRule.DERIVED_KEY_LESS_PROTECTED);
+        }
+        return checkContained(mechanism, sources, derived);
+    }
+
+    private static boolean protectsOutput(Mechanism mechanism, Attributes source) {
+        Attributes imposed = source.template(AttributeType.DERIVE_TEMPLATE);
+        return imposed.flag(AttributeType.SENSITIVE)
+                || (imposed.has(AttributeType.EXTRACTABLE) && !imposed.flag(AttributeType.EXTRACTABLE))
+                || (mechanism.parameters() == Kind.TLS_EXPORT && !KeyUse.isReadable(source));
+    }
+
+    /** Short keys are the beginning of longer ones, so an attacker could derive and guess one more byte at a time. */
+    private static boolean canBeFoundOut(Attributes derived) {
+        return derived.objectClass().equals(Optional.of(ObjectClass.DATA))
+                || KeyUse.isReadable(derived)
+                || derived.number(AttributeType.VALUE_LEN)
+                        .filter(bytes -> bytes > 0 && bytes < KeyUse.MIN_UNGUESSABLE_BYTES)
+                        .isPresent();
+    }
 
     /**
      * PKCS#11 3.2, section 6.43. A key that contains other keys must be as protected as they are. Extracting part of a
      * protected key is refused, because an attacker could recover the key by brute-forcing each part.
      */
-    static Optional<KeyRule> check(Mechanism mechanism, List<Attributes> sources, Attributes derived) {
+    private static Optional<KeyRule> checkContained(Mechanism mechanism, List<Attributes> sources, Attributes derived) {
         if (!mechanism.inheritsSensitivity()) {
             return Optional.empty();
         }

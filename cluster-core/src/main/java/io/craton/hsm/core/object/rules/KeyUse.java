@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -19,8 +20,8 @@ import java.util.Set;
 
 /** The checks of every C_*Init call: whether a key, a mechanism and its parameters are compatible. */
 final class KeyUse {
-    /** A shorter key could be recovered from its digest by brute force. */
-    private static final int MIN_DIGESTED_BYTES = 16;
+    /** A shorter key could be recovered by brute force from anything that is computed with it. */
+    static final int MIN_UNGUESSABLE_BYTES = 16;
 
     /** The flag that permits the operation, and the classes of keys that can do it. */
     private record Permission(AttributeType flag, Set<ObjectClass> classes) {}
@@ -76,12 +77,20 @@ final class KeyUse {
         if (!key.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY))) {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
-        // HMAC replaces a long key by its digest, so the digest can be as good as the key.
         if (KeyLimits.areOn(key)) {
             return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
         }
         long bytes = key.number(AttributeType.VALUE_LEN).orElse(0L);
-        return isReadable(key) || bytes >= MIN_DIGESTED_BYTES ? Outcome.OK : Outcome.refused(Fault.KEY_SIZE_RANGE);
+        return isReadable(key) || bytes >= MIN_UNGUESSABLE_BYTES ? Outcome.OK : Outcome.refused(Fault.KEY_SIZE_RANGE);
+    }
+
+    /**
+     * Whether the digest of a secret key gives away a value that cannot be read: a short key can be guessed, and HMAC
+     * uses the digest of a long key in its place.
+     */
+    static boolean isRevealedBy(Hash hash, Attributes key) {
+        long bytes = key.number(AttributeType.VALUE_LEN).orElse(0L);
+        return !ObjectAccess.isReadable(key) && (bytes < MIN_UNGUESSABLE_BYTES || bytes > hash.blockBytes());
     }
 
     static Optional<KeyRule> checkWrap(Attributes key, Attributes wrappingKey) {

@@ -6,7 +6,6 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import java.util.stream.Stream;
 
 /** What applications may do with the usage limits of a key. */
 final class LimitRules {
@@ -26,9 +25,6 @@ final class LimitRules {
 
     /** Another use could do the work of the limited one: raw RSA signing decrypts, for example. */
     static boolean gainsUse(Attributes before, Attributes after) {
-        return KeyLimits.areOn(before)
-                && Stream.of(LimitedOperation.values())
-                        .flatMap(operation -> operation.flags().stream())
-                        .anyMatch(use -> after.flag(use) && !before.flag(use));
+        return KeyLimits.areOn(before) && LimitedOperation.anyGained(before, after);
     }
 }

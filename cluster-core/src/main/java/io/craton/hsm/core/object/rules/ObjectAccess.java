@@ -41,7 +41,7 @@ final class ObjectAccess {
     }
 
     /** A key that requires the PIN for each use or has usage limits is never readable, because that would bypass them. */
-    private static boolean isReadable(Attributes key) {
+    static boolean isReadable(Attributes key) {
         return key.flag(AttributeType.EXTRACTABLE)
                 && !key.flag(AttributeType.SENSITIVE)
                 && !key.flag(AttributeType.ALWAYS_AUTHENTICATE)
