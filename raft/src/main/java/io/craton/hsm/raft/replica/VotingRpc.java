@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -24,7 +25,7 @@ import org.apache.ratis.util.ProtoUtils;
  *
  * @param removed called when a leader answers that this node is no longer a member
  */
-record VotingRpc(GrpcServices services, Recoveries recoveries, Runnable removed) implements GrpcServices {
+record VotingRpc(GrpcServicesImpl services, Recoveries recoveries, Runnable removed) implements GrpcServices {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         if (recoveries.recovering(
@@ -66,7 +67,9 @@ record VotingRpc(GrpcServices services, Recoveries recoveries, Runnable removed)
 
     @Override
     public void close() throws IOException {
-        services.close();
+        try (services) {
+            RatisChannels.cut(services);
+        }
     }
 
     @Override

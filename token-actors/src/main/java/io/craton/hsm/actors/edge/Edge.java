@@ -21,6 +21,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -28,6 +31,8 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Wires up a node's edge: its leases, its sessions, and the service that applications reach through a gateway.
@@ -42,6 +47,12 @@ public final class Edge implements AutoCloseable {
     /** How often to drop replica objects that were read during an outage that has ended. */
     private static final Duration SWEEP = Duration.ofSeconds(1);
 
+    /** How long a stopping node waits for all leaders together. Without a majority, it does not wait. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Edge.class);
+
+    private final TokenClient client;
     private final Residencies residencies;
     private final LeaseKeeper leases;
     private final UsageBudget limits;
@@ -56,6 +67,7 @@ public final class Edge implements AutoCloseable {
     private final RotationService rotation;
 
     private Edge(
+            TokenClient client,
             Residencies residencies,
             LeaseKeeper leases,
             UsageBudget limits,
@@ -68,6 +80,7 @@ public final class Edge implements AutoCloseable {
             KeyUseCollector keyUses,
             RotationService rotation,
             ResealingService sealing) {
+        this.client = client;
         this.residencies = residencies;
         this.leases = leases;
         this.limits = limits;
@@ -163,6 +176,7 @@ public final class Edge implements AutoCloseable {
         KeyUseCollector keyUses =
                 new KeyUseCollector(incarnation, client::report, timer(system), level, InstantSource.system());
         return new Edge(
+                client,
                 residencies,
                 leases,
                 limits,
@@ -228,11 +242,17 @@ public final class Edge implements AutoCloseable {
     @Override
     public void close() {
         parking.close();
-        residencies.close();
         sweeper.cancel();
         replica.close();
-        leases.close();
-        limits.close();
+        try {
+            client.awaitWithAnyMajority(
+                    CompletableFuture.allOf(
+                            residencies.commitAll(), leases.release(), limits.release(), keyUses.report()),
+                    System.nanoTime() + CLOSE_TIMEOUT.toNanos());
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.info("could not hand all sessions, leases and counts to the leaders before stopping: {}", e.toString());
+        }
+        residencies.close();
         keyUses.close();
     }
 

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,20 +83,15 @@ final class LeaseKeeper {
      * Wipes all keys, stops taking leases and releases them at the leaders. A new leader does not know this node yet,
      * so a lease is requested first and then released.
      */
-    void close() {
+    CompletableFuture<?> release() {
         closed = true;
         held.forEach(EdgeToken::close);
-        CompletableFuture<?>[] releases = held.stream()
+        return CompletableFuture.allOf(held.stream()
                 .map(token -> ask(token, RELEASE_TIMEOUT)
                         .thenCompose(reply -> reply instanceof TokenReply.Renewed(long term, long _, long grant)
                                 ? giveBack(token.slot(), term, grant, RELEASE_TIMEOUT)
                                 : CompletableFuture.completedStage(reply))
                         .toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new);
-        try {
-            TokenClient.await(CompletableFuture.allOf(releases), System.nanoTime() + RELEASE_TIMEOUT.toNanos());
-        } catch (TimeoutException | ExecutionException e) {
-            LOG.info("could not release all leases before stopping: {}", e.toString());
-        }
+                .toArray(CompletableFuture<?>[]::new));
     }
 }

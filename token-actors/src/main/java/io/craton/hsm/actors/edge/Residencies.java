@@ -22,16 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the applications on this node and the copies of their sessions. {@link ResidencyMachine} decides; this class
@@ -40,11 +36,6 @@ import org.slf4j.LoggerFactory;
 final class Residencies implements EdgeSession.Host {
     /** The pause before a copy with open receipts tries the journal again. */
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
-
-    /** How long a stopping node waits for its commits. Clients present the receipts of the rest. */
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
-
-    private static final Logger LOG = LoggerFactory.getLogger(Residencies.class);
 
     private final TokenClient tokens;
     private final List<EdgeToken> edgeTokens;
@@ -284,18 +275,17 @@ final class Residencies implements EdgeSession.Host {
         writers.remove(session.handle(), session);
     }
 
-    /** Commits the changes of all copies, and stops them. */
+    /** Commits the changes of all copies. */
+    CompletableFuture<?> commitAll() {
+        return CompletableFuture.allOf(writers.values().stream()
+                .map(session -> session.changes().commit())
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Stops all copies. Clients present the receipts of the changes that were not committed. */
     void close() {
-        List<SessionChanges> all =
-                writers.values().stream().map(EdgeSession::changes).toList();
-        CompletableFuture<?>[] commits =
-                all.stream().map(SessionChanges::commit).toArray(CompletableFuture<?>[]::new);
-        try {
-            TokenClient.await(CompletableFuture.allOf(commits), System.nanoTime() + CLOSE_TIMEOUT.toNanos());
-        } catch (TimeoutException | ExecutionException e) {
-            LOG.info("could not commit all changes of sessions before stopping: {}", e.toString());
-        }
-        for (SessionChanges changes : all) {
+        for (SessionChanges changes :
+                writers.values().stream().map(EdgeSession::changes).toList()) {
             changes.discard();
             changes.stopped();
         }

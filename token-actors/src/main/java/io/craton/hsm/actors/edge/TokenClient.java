@@ -17,7 +17,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,13 +107,28 @@ public final class TokenClient {
     /** Waits for a result that needs a majority, until the deadline or until the majority is lost. */
     <T> T awaitWithMajority(SlotId slot, Future<T> future, long deadlineNanos)
             throws TimeoutException, ExecutionException {
+        return awaitUnless(() -> isWithoutMajority(slot), future, deadlineNanos);
+    }
+
+    /** Waits for a result that concerns several tokens, until the deadline or until no group has a majority. */
+    <T> T awaitWithAnyMajority(Future<T> future, long deadlineNanos) throws TimeoutException, ExecutionException {
+        return awaitUnless(
+                () -> IntStream.rangeClosed(1, consensus.tokenGroups()).allMatch(consensus::isWithoutMajority),
+                future,
+                deadlineNanos);
+    }
+
+    private static <T> T awaitUnless(BooleanSupplier isHopeless, Future<T> future, long deadlineNanos)
+            throws TimeoutException, ExecutionException {
         while (true) {
             long nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
             boolean isLast = deadlineNanos - nextPoll <= 0;
             try {
                 return await(future, isLast ? deadlineNanos : nextPoll);
             } catch (TimeoutException e) {
-                if (isLast || isWithoutMajority(slot) || Thread.currentThread().isInterrupted()) {
+                if (isLast
+                        || isHopeless.getAsBoolean()
+                        || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
             }

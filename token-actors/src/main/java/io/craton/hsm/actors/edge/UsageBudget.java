@@ -25,19 +25,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Enforces the usage limits of keys on this node. Each use comes from a block that the key's token has committed
  * before, so all nodes together never exceed a limit. Thread-safe.
  */
 final class UsageBudget {
-    private static final Logger LOG = LoggerFactory.getLogger(UsageBudget.class);
-
-    /** How long a stopping node tries to give up its blocks. If that fails, they count as used. */
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
-
     private record Counted(SlotId slot, ObjectHandle key, LimitedOperation operation) {}
 
     private final TokenClient tokens;
@@ -173,15 +166,10 @@ final class UsageBudget {
                 .recall(it.block().holder().equals(holder) ? it.block().sequence() : Long.MAX_VALUE);
     }
 
-    /** Gives up all blocks. Call when no more calls arrive. */
-    void close() {
-        CompletableFuture<?>[] releases =
-                allowances.values().stream().map(UsageAllowance::release).toArray(CompletableFuture<?>[]::new);
-        try {
-            TokenClient.await(CompletableFuture.allOf(releases), System.nanoTime() + RELEASE_TIMEOUT.toNanos());
-        } catch (TimeoutException | ExecutionException e) {
-            LOG.info("could not return all reserved key uses before stopping: {}", e.toString());
-        }
+    /** Gives up all blocks. Call when no more calls arrive. A block that is not returned counts as used. */
+    CompletableFuture<?> release() {
+        return CompletableFuture.allOf(
+                allowances.values().stream().map(UsageAllowance::release).toArray(CompletableFuture<?>[]::new));
     }
 
     private final class Host implements UsageAllowance.Host {

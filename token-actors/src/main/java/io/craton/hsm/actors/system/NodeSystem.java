@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.io.Tcp;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.slf4j.Logger;
@@ -54,7 +56,10 @@ public final class NodeSystem implements AutoCloseable {
      * Connections are cut after this time. The system waits for them, and one with an unanswered handshake never
      * closes.
      */
-    private static final Duration CONNECTIONS_END = Duration.ofSeconds(2);
+    private static final Duration CONNECTIONS_END = Duration.ofSeconds(1);
+
+    /** A member that does not answer a stopping node within this time counts as gone. */
+    private static final Duration ROLL_CALL = Duration.ofMillis(500);
 
     /** Until a failed node counts as unreachable, some of the gossip about joining and leaving nodes is sent to it. */
     private static final long MAX_HEARTBEAT_SECONDS = 10;
@@ -238,11 +243,19 @@ public final class NodeSystem implements AutoCloseable {
         return shutdown.getShutdownReason().isPresent();
     }
 
-    /** Leaves the cluster and stops, within ten seconds. Idempotent. */
+    /**
+     * Leaves the cluster and stops, within ten seconds. Leaving needs the consent of all members, so it is skipped if
+     * one of them is gone. Idempotent.
+     */
     @Override
     public void close() {
         try {
-            shutdown.runAll(CoordinatedShutdown.actorSystemTerminateReason())
+            allMembersAnswer()
+                    .thenCompose(canLeave -> shutdown.run(
+                            CoordinatedShutdown.actorSystemTerminateReason(),
+                            canLeave
+                                    ? Optional.empty()
+                                    : Optional.of(CoordinatedShutdown.PhaseBeforeActorSystemTerminate())))
                     .thenCompose(_ -> ended)
                     .toCompletableFuture()
                     .get(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
@@ -253,6 +266,23 @@ public final class NodeSystem implements AutoCloseable {
             LOG.warn("the actor system did not stop gracefully: {}", oneLine(e));
             abandon();
         }
+    }
+
+    private CompletionStage<Boolean> allMembersAnswer() {
+        if (isEnding() || ended.toCompletableFuture().isDone()) {
+            return CompletableFuture.completedStage(false);
+        }
+        List<CompletableFuture<?>> answers = new ArrayList<>();
+        for (Member member : Cluster.get(system).state().getMembers()) {
+            if (!member.status().equals(MemberStatus.exiting())
+                    && !member.status().equals(MemberStatus.down())) {
+                answers.add(system.actorSelection(member.address() + "/user")
+                        .resolveOne(ROLL_CALL)
+                        .toCompletableFuture());
+            }
+        }
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                .handle((_, failure) -> failure == null);
     }
 
     /** Terminates without notifying the other nodes, as far as a running process can. */

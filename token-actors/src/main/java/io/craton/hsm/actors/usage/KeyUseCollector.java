@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -38,7 +37,6 @@ public final class KeyUseCollector implements AutoCloseable {
     /** The pairs of key and user that may wait for their tokens, for example while there is no majority. */
     static final int MAX_WAITING = 65_536;
 
-    private static final Duration LAST_REPORT = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     /** Sends a report. The stage fails if the report may not have been counted. */
@@ -172,13 +170,9 @@ public final class KeyUseCollector implements AutoCloseable {
         });
     }
 
-    /** Tries for a second to report the remaining counts. */
+    /** Stops repeating reports. To lose no counts, wait for {@link #report} first. */
     @Override
-    public void close() {
-        report().completeOnTimeout(null, LAST_REPORT.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        synchronized (this) {
-            closed = true;
-        }
+    public synchronized void close() {
+        closed = true;
     }
 }

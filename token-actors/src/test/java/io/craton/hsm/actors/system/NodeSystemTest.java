@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.wire.TestMessages.Pong;
+import io.craton.hsm.core.Waiting;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import java.io.IOException;
@@ -79,6 +80,19 @@ class NodeSystemTest {
             await().atMost(PATIENCE)
                     .until(() -> only.ended().toCompletableFuture().isDone());
         }
+    }
+
+    @Test
+    void stopsWithoutWaitingForTheConsentOfAMemberThatIsGone(@TempDir Path folder) throws Exception {
+        Waiting.assertDoesNotWaitFor(Duration.ofSeconds(2), () -> {
+            TestCluster cluster = new TestCluster(Files.createTempDirectory(folder, "run"), 2);
+            NodeSystem stays = cluster.start("n1");
+            NodeSystem crashes = cluster.start("n2");
+            await().atMost(PATIENCE).until(() -> members(stays) == 2 && members(crashes) == 2);
+            crashes.abandon();
+            await().atMost(PATIENCE).until(crashes.ended().toCompletableFuture()::isDone);
+            return stays::close;
+        });
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.NodeCondition;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
+import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +78,7 @@ final class LeadershipHandOver {
             for (GroupId group : led) {
                 List<String> others = members.apply(group).stream()
                         .filter(name -> !name.equals(raft.name()) && !drained.contains(name))
+                        .filter(name -> !isSilent(group, name))
                         .sorted()
                         .toList();
                 if (attempt < others.size()) {
@@ -87,6 +89,15 @@ final class LeadershipHandOver {
             }
             await(transfers);
             led = led();
+        }
+    }
+
+    private boolean isSilent(GroupId group, String node) {
+        try {
+            return raft.progress(group).members().stream()
+                    .anyMatch(it -> it.member().name().equals(node) && !it.answers());
+        } catch (NotLeaderException e) {
+            return false; // just elected or deposed; the transfer finds out which
         }
     }
 

@@ -99,8 +99,7 @@ class CertificatesIT {
         assertThat(certificates().map(it -> it.at("/refused/reason").asText()).filter(it -> !it.isEmpty()))
                 .isNotEmpty()
                 .allMatch(reason -> reason.contains(key.toString()));
-        assertThat(Files.readString(cluster.home().resolve("n2/log/node.log")))
-                .containsOnlyOnce("new TLS files for node are not used: the key in " + key);
+        assertThat(cluster.log("n2")).containsOnlyOnce("new TLS files for node are not used: the key in " + key);
         Files.move(kept, key, StandardCopyOption.REPLACE_EXISTING);
         awaitCertificates(it -> !it.has("refused"));
     }

@@ -78,7 +78,6 @@ class FailedModuleIT {
                     assertThat(node.state()).isEqualTo("error");
                     assertThat(node.groupsLed()).isEmpty();
                 });
-        assertThat(Files.readString(cluster.home().resolve(FAILING).resolve("log/node.log")))
-                .contains("the entropy source failed its repetition count test");
+        assertThat(cluster.log(FAILING)).contains("the entropy source failed its repetition count test");
     }
 }

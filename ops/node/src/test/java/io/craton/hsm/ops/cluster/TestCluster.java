@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -78,6 +79,9 @@ final class TestCluster implements AutoCloseable {
 
     private final Token token;
 
+    /** For each node, the length of its log when the test took this view. Earlier lines belong to other tests. */
+    private final Map<String, Long> logStarts = new HashMap<>();
+
     /** The token that a test's programs use. */
     private record Token(int slot, String label) {
         static final Token DEMO = new Token(0, TOKEN);
@@ -109,7 +113,7 @@ final class TestCluster implements AutoCloseable {
         if (!running.serves()) {
             running.craton("up");
         }
-        return running;
+        return running.view(Token.DEMO);
     }
 
     /** Even idle nodes use a significant share of a small machine. */
@@ -174,7 +178,13 @@ final class TestCluster implements AutoCloseable {
                 home.resolve("so.pin").toString(),
                 "--user-pin-file",
                 pinFile().toString());
-        return new TestCluster(home, directory, new Token(slot, label));
+        return view(new Token(slot, label));
+    }
+
+    private TestCluster view(Token used) {
+        TestCluster view = new TestCluster(home, directory, used);
+        nodes().forEach(node -> view.logStarts.put(node, logFile(node).toFile().length()));
+        return view;
     }
 
     /** Reserves an empty slot, exclusively across all JVMs. */
@@ -263,7 +273,7 @@ final class TestCluster implements AutoCloseable {
 
     private String startExpectingFailure(String node, Map<String, String> environment) throws IOException {
         run(environment(environment), COMMAND_DEADLINE, false, cratonCommand("start", node));
-        return Files.readString(home.resolve(node).resolve("log").resolve("node.log"));
+        return log(node);
     }
 
     private Map<String, String> environment(Map<String, String> more) {
@@ -396,9 +406,21 @@ final class TestCluster implements AutoCloseable {
         return text.toString();
     }
 
-    /** A node's log since its first start. */
+    /** A node's log: in the shared cluster since {@link #shared} returned, and otherwise since its first start. */
     String log(String node) {
-        return read(home.resolve(node).resolve("log/node.log"));
+        try {
+            byte[] all = Files.readAllBytes(logFile(node));
+            long start = logStarts.getOrDefault(node, 0L);
+            // A shorter log was rotated.
+            int from = start <= all.length ? (int) start : 0;
+            return new String(all, from, all.length - from, StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path logFile(String node) {
+        return home.resolve(node).resolve("log/node.log");
     }
 
     private static String read(Path file) {
