@@ -12,10 +12,11 @@ import java.util.Optional;
  * @param committedIndex last log index known to be committed, -1 if none
  * @param appliedIndex last log index applied to the journal, -1 if none
  * @param state digest of this replica's journal
- * @param alive false if the replica has stopped permanently, for example after a failed snapshot installation; the
- *     process must then be restarted
+ * @param alive false if the replica has stopped, for example because its disk is full; it returns when the node is
+ *     started again
  * @param recovering true while a replica that started empty has no vote; it may have lost acknowledged data, and waits
  *     for a leader that has a majority without it
+ * @param damage why the files of the replica cannot be trusted; empty if no damage is known
  */
 public record GroupStatus(
         GroupId group,
@@ -26,7 +27,8 @@ public record GroupStatus(
         long appliedIndex,
         StateDigest state,
         boolean alive,
-        boolean recovering) {
+        boolean recovering,
+        Optional<String> damage) {
 
     /**
      * A hash over all changes so far. It is equal on replicas that have applied the same entries.

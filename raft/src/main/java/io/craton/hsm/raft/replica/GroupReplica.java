@@ -64,6 +64,7 @@ public final class GroupReplica implements AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final JournalStateMachine machine;
+    private final ReplicaHealth health;
     private final Recoveries recoveries;
     private final GroupMembers members;
     private final LeadershipTracker tracker;
@@ -79,6 +80,7 @@ public final class GroupReplica implements AutoCloseable {
             RaftGroupId raftGroup,
             RaftServer server,
             JournalStateMachine machine,
+            ReplicaHealth health,
             Followers followers,
             Recoveries recoveries,
             TermClient terms)
@@ -89,6 +91,7 @@ public final class GroupReplica implements AutoCloseable {
         this.server = server;
         this.division = server.getDivision(raftGroup);
         this.machine = machine;
+        this.health = health;
         this.recoveries = recoveries;
         this.members = new GroupMembers(division, member -> followers.progress(raftGroup, member));
         this.tracker = new LeadershipTracker(group, this::leadership);
@@ -126,6 +129,14 @@ public final class GroupReplica implements AutoCloseable {
         return members;
     }
 
+    ReplicaHealth health() {
+        return health;
+    }
+
+    boolean isAlive() {
+        return !health.isStopped() && division.getInfo().isAlive();
+    }
+
     public JournalStateMachine machine() {
         return machine;
     }
@@ -135,7 +146,8 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     public Optional<String> leader() {
-        return Optional.ofNullable(division.getInfo().getLeaderId()).map(RaftPeerId::toString);
+        RaftPeerId leader = health.isStopped() ? null : division.getInfo().getLeaderId();
+        return Optional.ofNullable(leader).map(RaftPeerId::toString);
     }
 
     /** Whether this replica started empty and does not count towards the quorum yet. */
@@ -145,8 +157,7 @@ public final class GroupReplica implements AutoCloseable {
 
     /** Whether this replica is the leader, ready or not. */
     boolean leads() {
-        DivisionInfo info = division.getInfo();
-        return info.isAlive() && info.isLeader();
+        return isAlive() && division.getInfo().isLeader();
     }
 
     boolean hasRecovered() {
@@ -212,8 +223,9 @@ public final class GroupReplica implements AutoCloseable {
 
     /** The answer to a leader that asks for the current term. A recovering replica may have forgotten a higher one. */
     long reportedTerm() {
-        DivisionInfo info = division.getInfo();
-        return recovering() || !info.isAlive() ? TermRound.NO_TERM : info.getCurrentTerm();
+        return recovering() || !isAlive()
+                ? TermRound.NO_TERM
+                : division.getInfo().getCurrentTerm();
     }
 
     private void check(EntryWriter.Done done) {
@@ -313,17 +325,18 @@ public final class GroupReplica implements AutoCloseable {
 
     GroupStatus status() {
         DivisionInfo info = division.getInfo();
-        boolean alive = info.isAlive() && server.getLifeCycleState().isRunning();
+        boolean alive = isAlive() && server.getLifeCycleState().isRunning();
         return new GroupStatus(
                 group,
-                role(info),
+                alive ? role(info) : GroupStatus.Role.OTHER,
                 info.getCurrentTerm(),
                 leader(),
                 division.getRaftLog().getLastCommittedIndex(),
                 machine.getLastAppliedTermIndex().getIndex(),
                 machine.mark().state(),
                 alive,
-                recovering());
+                recovering(),
+                health.damage());
     }
 
     private static GroupStatus.Role role(DivisionInfo info) {
@@ -337,7 +350,7 @@ public final class GroupReplica implements AutoCloseable {
 
     private LeadershipTracker.Leadership leadership() {
         DivisionInfo info = division.getInfo();
-        if (!info.isAlive()) {
+        if (!isAlive()) {
             return LeadershipTracker.Leadership.NONE;
         }
         long term = info.getCurrentTerm();

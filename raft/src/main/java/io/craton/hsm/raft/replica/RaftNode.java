@@ -8,6 +8,7 @@ import io.craton.hsm.raft.LeadershipListener;
 import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftSettings;
+import io.craton.hsm.raft.StorageStatus;
 import io.craton.hsm.raft.membership.MembersListener;
 import io.craton.hsm.raft.membership.MembersTracker;
 import io.craton.hsm.raft.membership.MembershipChange;
@@ -56,11 +57,17 @@ public final class RaftNode implements AutoCloseable {
     private final ThreadPoolExecutor readers;
     private final ScheduledThreadPoolExecutor timer;
     private final MembersTracker membersTracker;
+    private final List<DamageHandler> damageHandlers;
+    private final Scrubber scrubber;
 
     private RaftNode(RaftSettings settings, RatisServer server) {
         this.settings = settings;
         this.server = server;
         this.replicas = server.replicas();
+        this.damageHandlers = replicas.values().stream()
+                .map(replica -> new DamageHandler(replica, server.terms(), server.directory()))
+                .toList();
+        this.scrubber = new Scrubber(replicas.values());
         this.readers = new ThreadPoolExecutor(
                 READERS,
                 READERS,
@@ -78,8 +85,8 @@ public final class RaftNode implements AutoCloseable {
     /**
      * Starts this node's replica of every group and returns once they are running. Does not wait for a leader.
      *
-     * @throws RaftStartException if the port is in use, a file is unreadable, the TLS material is invalid, or the data
-     *     directory belongs to another node or cluster
+     * @throws RaftStartException if the port is in use, the TLS material is invalid, the data directory belongs to
+     *     another node or cluster, or a replica is damaged and has too few other members to be rebuilt from
      */
     public static RaftNode start(RaftSettings settings) {
         return start(settings, Recoveries.settling());
@@ -123,6 +130,54 @@ public final class RaftNode implements AutoCloseable {
                 LOG.warn("{}: the periodic check failed: {}", replica.group(), e.toString());
             }
         }
+        try {
+            damageHandlers.forEach(DamageHandler::check);
+        } catch (RuntimeException e) {
+            LOG.warn("the check of damaged replicas failed: {}", e.toString());
+        }
+    }
+
+    /**
+     * Reports that a file of a replica has failed a check. The replica hands over its leadership, and is {@linkplain
+     * #distrust distrusted} as soon as the other voters are a healthy majority. Until then it keeps running. Does not
+     * block.
+     *
+     * @param reason one line for operators, without secrets
+     */
+    public void reportDamage(GroupId group, String reason) {
+        replica(group).health().reportDamage(reason);
+    }
+
+    /**
+     * Stops a replica that must not vote any more, for example because it has forgotten entries. {@link #storage} then
+     * asks for a restart, which sets its files aside and rebuilds it from the other nodes. The files are deleted only
+     * when that has succeeded. Does not block.
+     *
+     * @param reason one line for operators, without secrets
+     */
+    public void distrust(GroupId group, String reason) {
+        replica(group).health().distrust(reason);
+    }
+
+    /** Starts to check the files of all replicas in the background, until this node is closed. Call once. */
+    public void startScrub() {
+        scrubber.start();
+    }
+
+    Scrubber scrubber() {
+        return scrubber;
+    }
+
+    /** The condition of the replicas' files. Reads only memory. */
+    public StorageStatus storage() {
+        return new StorageStatus(
+                damageHandlers.stream().flatMap(it -> it.fault().stream()).toList(),
+                replicas.values().stream()
+                        .flatMap(replica -> replica.health().rebuild().stream())
+                        .toList(),
+                damageHandlers.stream().anyMatch(DamageHandler::needsRestart)
+                        && damageHandlers.stream().noneMatch(DamageHandler::isUnmarked),
+                scrubber.status());
     }
 
     /** The name of this node. */
@@ -298,6 +353,7 @@ public final class RaftNode implements AutoCloseable {
     /** Stops all replicas. Listeners are notified that leadership is lost, and pending operations fail. */
     @Override
     public void close() {
+        scrubber.close();
         timer.shutdownNow();
         membersTracker.close();
         server.close();

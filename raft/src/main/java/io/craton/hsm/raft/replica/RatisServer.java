@@ -10,10 +10,10 @@ import io.craton.hsm.raft.membership.PeerRecords;
 import io.craton.hsm.raft.storage.DataDirectory;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalStateMachine;
-import io.craton.hsm.raft.storage.VoteFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -33,8 +34,10 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,9 @@ final class RatisServer implements AutoCloseable {
     private static final long GROUP_START_SECONDS = 120;
 
     private static final int START_ATTEMPTS = 3;
+
+    /** The wait for a replica that another thread is closing. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /** Timeout of a snapshot request. A request that times out is repeated later. */
     private static final long SNAPSHOT_MILLIS = 60_000;
@@ -93,7 +99,9 @@ final class RatisServer implements AutoCloseable {
             try {
                 return startOnce(settings, settling);
             } catch (RaftStartException e) {
-                if (attempt == START_ATTEMPTS || !isMetadataRace(e)) {
+                // Each group may turn out to be damaged once.
+                boolean isRepeatable = e.getCause() instanceof ReplicaStart.Marked || isMetadataRace(e);
+                if (attempt > START_ATTEMPTS + settings.tokenGroups() || !isRepeatable) {
                     throw e;
                 }
                 LOG.warn("retrying the start of the Raft server: {}", e.getMessage());
@@ -147,6 +155,10 @@ final class RatisServer implements AutoCloseable {
         return removed;
     }
 
+    DataDirectory directory() {
+        return directory;
+    }
+
     TermClient terms() {
         return terms;
     }
@@ -157,10 +169,22 @@ final class RatisServer implements AutoCloseable {
     }
 
     private void join(GroupId group) throws IOException {
+        ReplicaStart start = new ReplicaStart(settings, directory, group);
+        ReplicaHealth health = new ReplicaHealth(group);
+        try {
+            join(group, health, start.prepare(health));
+        } catch (IOException e) {
+            throw start.failed(e);
+        }
+    }
+
+    private void join(GroupId group, ReplicaHealth health, boolean recovering) throws IOException {
         RaftGroupId raftGroup = RaftGroupId.valueOf(group.uuid(settings.clusterName()));
-        boolean recovering = recovering(group, raftGroup);
+        if (recovering) {
+            beginRecovery(group, raftGroup);
+        }
         JournalStateMachine machine = new JournalStateMachine(
-                group, settings.clusterName(), directory.journal(group), Disk.REAL, new Host(group, raftGroup));
+                group, settings.clusterName(), directory.journal(group), Disk.REAL, new Host(group, raftGroup, health));
         machines.put(raftGroup, machine);
         GroupManagementRequest request = GroupManagementRequest.newAdd(
                 ClientId.randomId(),
@@ -183,24 +207,15 @@ final class RatisServer implements AutoCloseable {
         timeouts.install(division);
         elections.add(division);
         CommitSignal.install(division);
-        replicas.put(group, new GroupReplica(group, raftGroup, server, machine, followers, recoveries, terms));
+        replicas.put(group, new GroupReplica(group, raftGroup, server, machine, health, followers, recoveries, terms));
+        RatisLog.preventDeadlockOnClose(division);
+        // On a new thread, because closing waits for the thread that reports the fault.
+        health.onStop(
+                () -> Thread.ofPlatform().daemon().name("raft-end-" + group).start(division::close));
+        RatisLog.protectVotes(division, failure -> health.stop("cannot store its vote: " + failure.getMessage()));
     }
 
-    /**
-     * Whether a replica must recover: it is empty although no cluster is being created, or an earlier recovery was
-     * interrupted. An interrupted recovery restarts from scratch. This is safe because none of its data counted towards
-     * a quorum, and necessary because a partial log may contain an old configuration with too few members.
-     */
-    private boolean recovering(GroupId group, RaftGroupId raftGroup) throws IOException {
-        if (directory.recovering(group)) {
-            directory.discard(group, raftGroup.getUuid());
-        } else {
-            VoteFiles.check(directory.current(raftGroup.getUuid()));
-            if (settings.tls() == null || directory.founding() || directory.holds(raftGroup.getUuid())) {
-                return false;
-            }
-            directory.beginRecovery(group);
-        }
+    private void beginRecovery(GroupId group, RaftGroupId raftGroup) {
         LOG.warn(
                 "the local replica of {} is empty; it cannot vote until {} is a member and has caught up with the leader",
                 group,
@@ -210,7 +225,6 @@ final class RatisServer implements AutoCloseable {
                 () -> Optional.ofNullable(replicas.get(group))
                         .flatMap(r -> r.members().find(settings.self()))
                         .isPresent());
-        return true;
     }
 
     /**
@@ -246,13 +260,13 @@ final class RatisServer implements AutoCloseable {
 
     private void checkRecovery(GroupReplica replica) {
         if (replica.leads()) {
-            LOG.error(
-                    "{} elected itself from an old configuration during its recovery and stops; restart the node to recover it",
-                    replica.group());
-            end(replica.group());
-        } else if (replica.hasRecovered()) {
+            replica.health().stop("it has elected itself from an old configuration during its recovery");
+        } else if (replica.hasRecovered()
+                && replica.isAlive()
+                && replica.health().damage().isEmpty()) {
             try {
-                directory.recovered(replica.group());
+                directory.recovered(replica.group(), replica.raftGroup().getUuid());
+                replica.health().endRebuild(Instant.now());
                 replica.endRecovery();
                 LOG.info("the local replica of {} has recovered", replica.group());
             } catch (IOException e) {
@@ -262,18 +276,6 @@ final class RatisServer implements AutoCloseable {
                         e.getMessage());
             }
         }
-    }
-
-    /** Closes a replica on a new thread, because closing may wait for the calling thread. */
-    private void end(GroupId group) {
-        Thread.ofPlatform().daemon().name("raft-end-" + group).start(() -> {
-            try {
-                server.getDivision(RaftGroupId.valueOf(group.uuid(settings.clusterName())))
-                        .close();
-            } catch (IOException e) {
-                LOG.error("cannot close {}: {}", group, e.getMessage());
-            }
-        });
     }
 
     private JournalStateMachine machine(RaftGroupId raftGroup) {
@@ -304,6 +306,7 @@ final class RatisServer implements AutoCloseable {
     private long reportedTerm(RaftGroupId group) {
         return replicas.values().stream()
                 .filter(replica -> replica.raftGroup().equals(group))
+                .filter(replica -> replica.health().damage().isEmpty()) // see DamageHandler
                 .mapToLong(GroupReplica::reportedTerm)
                 .findFirst()
                 .orElse(TermRound.NO_TERM);
@@ -311,14 +314,7 @@ final class RatisServer implements AutoCloseable {
 
     /** Cleans up after a failed start. Ratis does not close the groups of a server that never started. */
     private void abandon() {
-        for (GroupId group : replicas.keySet()) {
-            try {
-                server.getDivision(RaftGroupId.valueOf(group.uuid(settings.clusterName())))
-                        .close();
-            } catch (IOException e) {
-                LOG.warn("{} did not close cleanly: {}", group, e.getMessage());
-            }
-        }
+        replicas.values().forEach(replica -> replica.division().close());
         close();
     }
 
@@ -332,15 +328,29 @@ final class RatisServer implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("the Raft server did not close cleanly: {}", e.getMessage());
         }
+        awaitClosedReplicas();
         timeouts.close();
+    }
+
+    /** Ratis does not wait for a replica that is already closing, although the next start needs its files. */
+    private void awaitClosedReplicas() {
+        long end = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        for (GroupReplica replica : replicas.values()) {
+            DivisionInfo info = replica.division().getInfo();
+            while (info.getLifeCycleState() == LifeCycle.State.CLOSING && System.nanoTime() - end < 0) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+            }
+        }
     }
 
     /** Handles the callbacks of one replica. */
     private final class Host implements JournalStateMachine.Host {
         private final GroupId group;
         private final RaftGroupId raftGroup;
+        private final ReplicaHealth health;
 
-        Host(GroupId group, RaftGroupId raftGroup) {
+        Host(GroupId group, RaftGroupId raftGroup, ReplicaHealth health) {
+            this.health = health;
             this.group = group;
             this.raftGroup = raftGroup;
         }
@@ -351,8 +361,13 @@ final class RatisServer implements AutoCloseable {
         }
 
         @Override
-        public void logFailed() {
-            end(group);
+        public void failed(String reason) {
+            health.stop(reason);
+        }
+
+        @Override
+        public void damaged(String reason) {
+            health.reportDamage(reason);
         }
 
         @Override

@@ -3,12 +3,10 @@ package io.craton.hsm.raft.replica;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
-import io.craton.hsm.raft.storage.DamagedException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 
 /** Explains in one line why the Raft server cannot start. */
 final class StartFailures {
@@ -31,9 +29,6 @@ final class StartFailures {
             if (root instanceof RaftStartException known) {
                 return known;
             }
-            if (root instanceof DamagedException damaged) {
-                return new RaftStartException(damaged.getMessage() + "; " + remedy(settings), failure);
-            }
             if (root.getCause() == null) {
                 break;
             }
@@ -43,13 +38,5 @@ final class StartFailures {
         return new RaftStartException(
                 "the Raft node " + settings.self() + " cannot start in " + settings.dataDirectory() + ": " + reason,
                 failure);
-    }
-
-    private static String remedy(RaftSettings settings) {
-        Path directory = settings.dataDirectory().toAbsolutePath();
-        return settings.peers().size() == 1
-                ? "there is no other node to rebuild it from: restore " + directory + " from a copy"
-                : "to rebuild it from the other nodes, run mv " + directory + " " + directory
-                        + ".damaged, and start the node again";
     }
 }

@@ -1,8 +1,12 @@
 package io.craton.hsm.raft.storage;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.io.MD5Hash;
@@ -129,7 +134,7 @@ final class CheckpointStorage implements StateMachineStorage {
         if (!Files.exists(published)) {
             Path building = Objects.requireNonNull(scratch).resolve("checkpoint-" + at.getIndex());
             try {
-                build(store, building);
+                build(store, building, at);
                 disk.createDirectories(home);
                 disk.move(building, published);
             } catch (IOException e) {
@@ -140,10 +145,14 @@ final class CheckpointStorage implements StateMachineStorage {
         latest = read(published);
     }
 
-    private void build(JournalStore store, Path building) throws IOException {
+    /** The files are checked first: a digest of a damaged file would vouch for the damage, on other nodes too. */
+    private void build(JournalStore store, Path building, TermIndex at) throws IOException {
         disk.delete(building);
         disk.createDirectories(Disk.parent(building));
         store.checkpoint(building);
+        if (DatabaseFiles.contents(building).applied().index() != at.getIndex()) {
+            throw new DamagedException("the manifest of the database is incomplete");
+        }
         for (Path file : Disk.files(building)) {
             disk.sync(file);
             MD5FileUtil.saveMD5File(file.toFile(), md5(file));
@@ -166,13 +175,43 @@ final class CheckpointStorage implements StateMachineStorage {
      * @throws DamagedException if a digest is missing or does not match
      */
     static void verify(Checkpoint checkpoint) throws IOException {
-        for (FileInfo file : checkpoint.info().getFiles()) {
-            MD5Hash expected = file.getFileDigest();
-            if (expected == null
-                    || !expected.equals(
-                            MD5FileUtil.computeMd5ForFile(file.getPath().toFile()))) {
-                throw new DamagedException("the snapshot file " + file.getPath() + " is damaged");
+        verify(checkpoint.directory(), _ -> {});
+    }
+
+    /** @param pace is told the size of each file that was read, and may block */
+    static void verify(Path checkpoint, LongConsumer pace) throws IOException {
+        for (Path entry : Disk.files(checkpoint)) {
+            String name = entry.getFileName().toString();
+            if (!name.endsWith(MD5_SUFFIX)) {
+                if (!digest(entry).equals(storedDigest(entry))) {
+                    throw new DamagedException("the snapshot file " + entry + " is damaged");
+                }
+                pace.accept(Files.size(entry));
+            } else if (!Files.exists(entry.resolveSibling(name.replace(MD5_SUFFIX, "")))) {
+                throw new DamagedException("the snapshot file of " + entry + " is missing");
             }
+        }
+    }
+
+    /** Ratis would map the file into memory, where a bad sector cannot be handled and deleted files keep their space. */
+    private static MD5Hash digest(Path file) throws IOException {
+        MessageDigest md5 = MD5FileUtil.newMD5();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), md5)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            throw Disk.unreadable(file, e);
+        }
+        return MD5Hash.newInstance(md5.digest());
+    }
+
+    private static @Nullable MD5Hash storedDigest(Path file) throws IOException {
+        try {
+            return MD5FileUtil.readStoredMd5ForFile(file.toFile());
+        } catch (IOException e) {
+            // Ratis reports wrong content without a cause.
+            throw e.getCause() instanceof IOException cause
+                    ? Disk.unreadable(file, cause)
+                    : new DamagedException("the digest of the snapshot file " + file + " is damaged", e);
         }
     }
 
@@ -198,8 +237,9 @@ final class CheckpointStorage implements StateMachineStorage {
         if (known != null && known.size() == size) {
             return known.md5();
         }
-        MD5Hash md5 = MD5FileUtil.computeMd5ForFile(file.toFile());
-        if (name.endsWith(".sst")) {
+        MD5Hash md5 = digest(file);
+        if (name.endsWith(DatabaseFiles.TABLE_SUFFIX)) {
+            DatabaseFiles.verifyTable(file);
             knownTables.put(name, new Known(size, md5));
         }
         return md5;
@@ -214,7 +254,7 @@ final class CheckpointStorage implements StateMachineStorage {
         List<FileInfo> files = new ArrayList<>();
         for (Path file : Disk.files(checkpoint)) {
             if (!file.getFileName().toString().endsWith(MD5_SUFFIX)) {
-                files.add(new FileInfo(file, MD5FileUtil.readStoredMd5ForFile(file.toFile())));
+                files.add(new FileInfo(file, storedDigest(file)));
             }
         }
         return new Checkpoint(checkpoint, new FileListSnapshotInfo(files, termIndex(checkpoint)));

@@ -1,16 +1,21 @@
 package io.craton.hsm.raft.storage;
 
+import io.craton.hsm.core.codec.Checksummed;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's Raft directory:
@@ -21,10 +26,14 @@ import java.util.UUID;
  * is written
  * <li>{@code founding}: exists while a new cluster is being created here
  * <li>{@code recovering/}: one file for each group that started empty in an existing cluster
+ * <li>{@code distrusted/}: one file for each group that must be or is being rebuilt, with the reason
+ * <li>{@code damaged/}: the former {@code log/} and {@code journal/} of these groups, until they are rebuilt
  * </ul>
  */
 public record DataDirectory(Path root) {
     private static final String CLUSTER = "cluster=";
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
     /**
      * Creates the directory if necessary and checks its identity.
@@ -36,7 +45,7 @@ public record DataDirectory(Path root) {
         try {
             Files.createDirectories(directory.log());
             Files.createDirectories(directory.root.resolve("journal"));
-            directory.checkIdentity(identity(settings));
+            directory.checkIdentity(settings);
         } catch (FileSystemException e) {
             String reason = e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
             throw new RaftStartException("cannot use the data directory " + e.getFile() + " (" + reason + ")", e);
@@ -104,11 +113,61 @@ public record DataDirectory(Path root) {
         Disk.REAL.delete(journal(group));
     }
 
-    /** Removes the recovery marker: the replica has caught up and counts towards the quorum. */
-    public void recovered(GroupId group) throws IOException {
-        Path mark = recoveryMark(group);
-        Files.delete(mark);
-        Disk.REAL.sync(Disk.parent(mark));
+    /**
+     * Records that a replica cannot be trusted. The next start sets it aside and rebuilds it from the other nodes.
+     *
+     * @param reason one line for operators, without secrets
+     */
+    public void distrust(GroupId group, String reason) throws IOException {
+        Path mark = distrustMark(group);
+        Files.createDirectories(Disk.parent(mark));
+        Disk.REAL.replace(mark, reason.getBytes(StandardCharsets.UTF_8));
+        Disk.REAL.sync(root);
+    }
+
+    /** Present from {@link #distrust} until the replica has been rebuilt. */
+    public Optional<String> distrustReason(GroupId group) throws IOException {
+        Path mark = distrustMark(group);
+        return Files.exists(mark) ? Optional.of(new String(Disk.read(mark), StandardCharsets.UTF_8)) : Optional.empty();
+    }
+
+    /** The replicas that were set aside, in the same layout. */
+    public DataDirectory aside() {
+        return new DataDirectory(root.resolve("damaged"));
+    }
+
+    /** Moves the files of a closed replica to {@link #aside}. An interrupted call can be repeated. */
+    public void setAside(GroupId group, UUID raftGroup) throws IOException {
+        moveIfThere(journal(group), aside().journal(group));
+        moveIfThere(log().resolve(raftGroup.toString()), aside().log().resolve(raftGroup.toString()));
+    }
+
+    private void moveIfThere(Path from, Path to) throws IOException {
+        if (Files.exists(from)) {
+            Files.createDirectories(Disk.parent(to));
+            Disk.REAL.sync(aside().root());
+            Disk.REAL.sync(root);
+            Disk.REAL.delete(to);
+            Disk.REAL.move(from, to);
+            Disk.REAL.sync(Disk.parent(from));
+        }
+    }
+
+    /**
+     * Removes the markers: the replica has caught up and counts towards the quorum. This proves that a majority of other
+     * nodes has all data, so the files that were set aside are deleted.
+     */
+    public void recovered(GroupId group, UUID raftGroup) throws IOException {
+        aside().discard(group, raftGroup);
+        for (Path mark : List.of(distrustMark(group), recoveryMark(group))) {
+            if (Files.deleteIfExists(mark)) {
+                Disk.REAL.sync(Disk.parent(mark));
+            }
+        }
+    }
+
+    private Path distrustMark(GroupId group) {
+        return root.resolve("distrusted").resolve(group.toString());
     }
 
     private Path recoveryMark(GroupId group) {
@@ -125,7 +184,7 @@ public record DataDirectory(Path root) {
         if (!Files.exists(file)) {
             throw new NoSuchFileException(file.toString(), null, "not the Raft directory of a node");
         }
-        return Files.readString(file)
+        return new String(Disk.read(file), StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> line.startsWith(CLUSTER))
                 .map(line -> line.substring(CLUSTER.length()))
@@ -138,25 +197,32 @@ public record DataDirectory(Path root) {
                 + settings.tokenGroups() + "\n";
     }
 
-    private void checkIdentity(String expected) throws IOException {
+    private void checkIdentity(RaftSettings settings) throws IOException {
         Path file = root.resolve("identity");
+        String expected = identity(settings);
         if (Files.exists(file)) {
-            String found = Files.readString(file);
-            if (!found.equals(expected)) {
-                throw new RaftStartException("the data directory " + root + " belongs to (" + oneLine(found)
-                        + "), but the configuration says (" + oneLine(expected) + ")");
+            Optional<String> found =
+                    Checksummed.unwrap(Disk.read(file)).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+            if (found.equals(Optional.of(expected))) {
+                return;
             }
-            return;
+            if (found.isPresent() || hasOtherGroups(settings)) {
+                throw new RaftStartException("the data directory " + root + " belongs to ("
+                        + oneLine(found.orElse("another cluster")) + "), but the configuration says ("
+                        + oneLine(expected) + ")");
+            }
+            LOG.warn("{} is damaged, and is written again from the configuration", file);
+            Disk.REAL.replace(root.resolve("identity.damaged"), Disk.read(file));
         }
-        Path draft = root.resolve("identity.new");
-        Files.writeString(draft, expected);
-        Disk.REAL.sync(draft);
-        try {
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (AtomicMoveNotSupportedException e) {
-            Files.move(draft, file);
-        }
-        Disk.REAL.sync(root);
+        Disk.REAL.replace(file, Checksummed.wrap(expected.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private boolean hasOtherGroups(RaftSettings settings) throws IOException {
+        List<Path> own = IntStream.rangeClosed(0, settings.tokenGroups())
+                .mapToObj(index -> log().resolve(
+                                new GroupId(index).uuid(settings.clusterName()).toString()))
+                .toList();
+        return !own.containsAll(Disk.entries(log()));
     }
 
     private static String oneLine(String identity) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class Disk {
 
     /** The disk without injected faults. */
     public static final Disk REAL = new Disk(step -> {});
+
+    /** How the operating system reports a sector that cannot be read. */
+    static final String MEDIUM_ERROR = "Input/output error";
 
     private final FaultHook hook;
 
@@ -56,6 +60,36 @@ public final class Disk {
         return Objects.requireNonNull(path.toAbsolutePath().getParent(), "a root directory");
     }
 
+    /** @throws DamagedException if the medium cannot be read */
+    static byte[] read(Path file) throws IOException {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    /** A {@link DamagedException} if the medium is at fault, and otherwise {@code failure}. */
+    static IOException unreadable(Path file, IOException failure) {
+        return String.valueOf(failure.getMessage()).contains(MEDIUM_ERROR)
+                ? new DamagedException("the file " + file + " cannot be read: " + MEDIUM_ERROR, failure)
+                : failure;
+    }
+
+    /** Replaces a small file durably. After a crash or a failure, it has the old or the new content. One writer only. */
+    void replace(Path file, byte[] content) throws IOException {
+        Path draft = file.resolveSibling(file.getFileName() + ".new");
+        hook.beforeStep("write " + draft);
+        try {
+            Files.write(draft, content);
+            sync(draft);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        sync(parent(file));
+    }
+
     void createDirectories(Path directory) throws IOException {
         hook.beforeStep("make " + directory);
         Files.createDirectories(directory);
@@ -83,7 +117,7 @@ public final class Disk {
             }
             Path copy = target.resolve(name);
             hook.beforeStep("copy " + file);
-            if (!name.endsWith(".sst") || !linked(file, copy)) {
+            if (!name.endsWith(DatabaseFiles.TABLE_SUFFIX) || !linked(file, copy)) {
                 Files.copy(file, copy);
             }
             sync(copy);

@@ -12,7 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
@@ -28,6 +30,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +49,11 @@ public final class JournalStateMachine extends BaseStateMachine {
     public interface Host {
         void leadershipMayHaveChanged();
 
-        /** The log cannot be written, so the replica must stop. */
-        void logFailed();
+        /** The replica cannot continue, and must be stopped. */
+        void failed(String reason);
+
+        /** A file of the replica is damaged. */
+        void damaged(String reason);
 
         /** The log has grown enough to take a snapshot and purge it. */
         void snapshotDue();
@@ -60,8 +66,13 @@ public final class JournalStateMachine extends BaseStateMachine {
             }
 
             @Override
-            public void logFailed() {
-                throw new IllegalStateException("an offline replica does not write a log");
+            public void failed(String reason) {
+                throw new IllegalStateException(reason);
+            }
+
+            @Override
+            public void damaged(String reason) {
+                // The operation that found the damage fails as well.
             }
 
             @Override
@@ -82,6 +93,12 @@ public final class JournalStateMachine extends BaseStateMachine {
 
     /** Bytes of entries applied since the last snapshot; only on the applying thread. */
     private long appliedBytes;
+
+    /**
+     * Set when an entry could not be applied; all later ones are then refused. Throwing at Ratis instead would leave its
+     * thread spinning forever if the replica is already being closed.
+     */
+    private volatile boolean halted;
 
     private volatile @Nullable JournalStore store;
     private volatile @Nullable Path logDirectory;
@@ -128,13 +145,21 @@ public final class JournalStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Opens the database; one that is behind the latest snapshot is replaced by it. */
+    /** Opens the database; one that is behind the latest snapshot, or may be incomplete, is replaced by it. */
     private void recover() throws IOException {
+        Optional<CheckpointStorage.Checkpoint> latest = checkpoints.latest();
+        if (DatabaseFiles.mayHaveGap(databaseDirectory)) {
+            if (latest.isPresent()) {
+                CheckpointStorage.verify(latest.get());
+            }
+            LOG.warn("{} has an unfinished table, and is rebuilt from the snapshot and the log", databaseDirectory);
+            JournalStore.discard(databaseDirectory, disk);
+        }
         JournalStore opened = JournalStore.open(databaseDirectory, owner, disk);
         store = opened;
+        opened.onDamage(host::damaged);
         mark = opened.applied();
         lastChange = mark.index();
-        Optional<CheckpointStorage.Checkpoint> latest = checkpoints.latest();
         if (latest.isPresent()) {
             TermIndex at = latest.get().info().getTermIndex();
             if (mark.index() < at.getIndex()) {
@@ -160,6 +185,25 @@ public final class JournalStateMachine extends BaseStateMachine {
     /** Checks the log of a replica that was {@linkplain #recover(Path, Path) opened} without Ratis. */
     void checkLog(Path directory) throws IOException {
         new LogCheck(directory, disk).run(getLastAppliedTermIndex().getIndex(), mark.index());
+    }
+
+    /**
+     * Reads all files that the running replica may need. A file that it replaces meanwhile can cause a false finding.
+     *
+     * @param pace is told the size of each file that was read, and may block
+     * @throws DamagedException names the first damaged file
+     */
+    public void verifyFiles(LongConsumer pace) throws IOException {
+        long applied = mark.index();
+        Optional<CheckpointStorage.Checkpoint> latest = checkpoints.latest();
+        VoteFiles.check(logDirectory());
+        long snapshot = latest.map(it -> it.info().getIndex()).orElse(RaftLog.INVALID_LOG_INDEX);
+        var _ = new LogCheck(logDirectory(), disk).verify(snapshot, applied, pace);
+        DatabaseFiles.verify(databaseDirectory, pace);
+        Optional<CheckpointStorage.Checkpoint> newest = checkpoints.latest();
+        if (newest.isPresent()) {
+            CheckpointStorage.verify(newest.get().directory(), pace);
+        }
     }
 
     /** Opens the replica in these directories without Ratis. */
@@ -210,14 +254,46 @@ public final class JournalStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = Objects.requireNonNull(transaction.getLogEntry());
         List<JournalResult> outcomes = List.of();
-        if (entry.getIndex() > mark.index()) {
-            outcomes = apply(entry);
+        try {
+            if (!halted && entry.getIndex() > mark.index()) {
+                outcomes = apply(entry);
+            }
+        } catch (RuntimeException e) {
+            halt(e);
+        }
+        if (halted) {
+            return CompletableFuture.failedFuture(new IOException("the replica of " + group + " has stopped"));
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         waiters.wake(entry.getIndex());
         count(entry.getStateMachineLogEntry().getLogData().size());
         ByteString reply = UnsafeByteOperations.unsafeWrap(JournalCodec.encodeReply(outcomes));
         return CompletableFuture.completedFuture(Message.valueOf(reply));
+    }
+
+    private void halt(Exception cause) {
+        halted = true;
+        if (!(cause.getCause() instanceof IOException || cause.getCause() instanceof RocksDBException)) {
+            LOG.error("{} cannot apply an entry", group, cause);
+        }
+        host.failed(String.valueOf(cause.getMessage()));
+    }
+
+    @Override
+    public synchronized void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        try {
+            if (!halted) {
+                VoteFiles.writeMembers(
+                        logDirectory(),
+                        LogEntryProto.newBuilder()
+                                .setTerm(term)
+                                .setIndex(index)
+                                .setConfigurationEntry(members)
+                                .build());
+            }
+        } catch (IOException e) {
+            halt(new IOException("cannot store the members: " + e.getMessage(), e));
+        }
     }
 
     /** Applies a log entry without Ratis. Skips entries that were already applied. */
@@ -253,8 +329,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         try {
             target.write(mutations, next);
         } catch (IOException e) {
-            // Ratis then closes the division: a replica that cannot store an entry must not acknowledge it.
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException(e.getMessage(), e);
         }
         mark = next;
         if (!mutations.isEmpty()) {
@@ -277,8 +352,10 @@ public final class JournalStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        super.notifyTermIndexUpdated(term, index);
-        waiters.wake(index);
+        if (!halted) {
+            super.notifyTermIndexUpdated(term, index);
+            waiters.wake(index);
+        }
     }
 
     /** Completes once the replica has applied {@code index}. */
@@ -289,13 +366,18 @@ public final class JournalStateMachine extends BaseStateMachine {
     @Override
     public long takeSnapshot() throws IOException {
         TermIndex at = getLastAppliedTermIndex();
-        if (at.getIndex() < 0 || at.getIndex() < mark.index()) {
+        if (halted || at.getIndex() < 0 || at.getIndex() < mark.index()) {
             return RaftLog.INVALID_LOG_INDEX; // still skipping entries that the database contains
         }
         AppliedMark snapshotMark = mark.at(at.getTerm(), at.getIndex());
         store().write(new Mutations(store()), snapshotMark);
         mark = snapshotMark;
-        checkpoints.publish(store(), at);
+        try {
+            checkpoints.publish(store(), at);
+        } catch (DamagedException e) {
+            host.damaged(String.valueOf(e.getMessage()));
+            throw e;
+        }
         appliedBytes = 0;
         return at.getIndex();
     }
@@ -377,8 +459,7 @@ public final class JournalStateMachine extends BaseStateMachine {
      */
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
-        LOG.error("{} cannot write its log and stops: {}", group, cause.toString());
-        host.logFailed();
+        host.failed("cannot write the log: " + cause.getMessage());
     }
 
     @Override

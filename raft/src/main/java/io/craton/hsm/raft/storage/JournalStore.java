@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.storage;
 
 import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.JournalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,6 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Snapshot;
-import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -60,6 +61,8 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
             .setKeepLogFileNum(2);
     private final WriteOptions notSynced = new WriteOptions().setSync(false);
     private @Nullable RocksDB db;
+
+    private volatile Consumer<String> damaged = _ -> {};
 
     /** How often the database has been replaced. Guarded by the lock. */
     private int replacements;
@@ -110,6 +113,18 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         }
     }
 
+    /** {@code listener} gets one line whenever an operation finds damage, before the operation fails. */
+    void onDamage(Consumer<String> listener) {
+        damaged = listener;
+    }
+
+    /** Removes a closed database, so that a crash leaves all of it or nothing. */
+    static void discard(Path directory, Disk disk) throws IOException {
+        Path outgoing = directory.resolveSibling(directory.getFileName() + OUTGOING);
+        disk.delete(outgoing);
+        disk.move(directory, outgoing);
+    }
+
     /** How often the group was restored or recovered. Each time, it may have lost acknowledged changes. */
     public long epoch() {
         byte[] stored = get(Keys.EPOCH);
@@ -151,7 +166,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         try {
             return database().get(key);
         } catch (RocksDBException e) {
-            throw new IllegalStateException("cannot read " + directory, e);
+            throw unreadable(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -176,7 +191,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
             }
             entries.status();
         } catch (RocksDBException e) {
-            throw new IllegalStateException("cannot read " + directory, e);
+            throw unreadable(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -197,7 +212,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         try (RocksIterator entries = database().newIterator()) {
             visit(entries, id, from, to, max, visitor);
         } catch (RocksDBException e) {
-            throw new IllegalStateException("cannot read " + directory, e);
+            throw unreadable(e);
         } finally {
             lock.readLock().unlock();
         }
@@ -252,7 +267,9 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
             try (ReadOptions at = new ReadOptions().setSnapshot(instant)) {
                 return reading.read(database, at);
             } catch (RocksDBException e) {
-                throw new IllegalStateException("cannot read " + directory, e);
+                throw unreadable(e);
+            } catch (IllegalStateException e) {
+                throw e.getCause() instanceof RocksDBException piece ? unreadable(piece) : e;
             } finally {
                 database.releaseSnapshot(instant);
             }
@@ -396,9 +413,6 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
                 throw new IOException(directory + " contains the journal of another group or cluster");
             }
         } catch (RocksDBException e) {
-            if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption) {
-                throw new DamagedException("the database " + directory + " is damaged: " + e.getMessage(), e);
-            }
             throw failed("open", e);
         }
     }
@@ -412,12 +426,20 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
 
     private RocksDB database() {
         if (db == null) {
-            throw new IllegalStateException(directory + " is closed");
+            throw new JournalException.Unavailable(directory + " is closed");
         }
         return db;
     }
 
     private IOException failed(String what, RocksDBException cause) {
-        return new IOException("cannot " + what + " " + directory + ": " + cause.getMessage(), cause);
+        IOException failure = DatabaseFiles.failure(what, directory, cause);
+        if (failure instanceof DamagedException) {
+            damaged.accept(String.valueOf(failure.getMessage()));
+        }
+        return failure;
+    }
+
+    private IllegalStateException unreadable(RocksDBException cause) {
+        return new IllegalStateException(failed(DatabaseFiles.READ, cause).getMessage(), cause);
     }
 }

@@ -5,14 +5,16 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Checks a group's log before Ratis reads it. Entries that were being written during a crash may be on disk partially
  * and out of order. They were never acknowledged, so they are truncated; Ratis does this only if the file ends at that
- * point. Any other damage affects entries that were once intact and that other nodes may rely on, so the node refuses
- * to start.
+ * point. Any other damage affects entries that were once intact and that other nodes may rely on, so the replica
+ * cannot be used.
  */
 public final class LogCheck {
     /**
@@ -38,42 +40,59 @@ public final class LogCheck {
      * @throws DamagedException names the file and the damage
      */
     void run(long snapshot, long applied) throws IOException {
+        Optional<LogSegment> open = verify(snapshot, applied, _ -> {});
+        if (open.isPresent()) {
+            LogSegment segment = open.get();
+            byte[] bytes = segment.bytes();
+            LogSegment.Reading reading = segment.read(bytes);
+            if (segment.hasLaterEntry(bytes, reading.length(), reading.last() + SYNC_WINDOW)) {
+                throw damaged(segment, reading, "intact entries follow");
+            }
+            truncate(segment, reading);
+        }
+    }
+
+    /**
+     * Checks the entries that are known to have been intact. Changes nothing, so the log may be in use.
+     *
+     * @param pace is told the size of each file that was read, and may block
+     * @return the last segment, if it ends with something that may be an incomplete write
+     */
+    Optional<LogSegment> verify(long snapshot, long applied, LongConsumer pace) throws IOException {
         List<LogSegment> segments = LogSegment.list(directory);
+        Optional<LogSegment> torn = Optional.empty();
         long last = snapshot;
-        for (int i = 0; i < segments.size(); i++) {
-            LogSegment segment = segments.get(i);
+        for (LogSegment segment : segments) {
             if (segment.start() > last + 1) {
                 throw new DamagedException("a log file is missing in " + directory + ": entries " + (last + 1) + " to "
                         + (segment.start() - 1));
             }
-            last = Math.max(last, check(segment, i == segments.size() - 1, Math.max(snapshot, applied), snapshot));
+            byte[] bytes = segment.bytes();
+            LogSegment.Reading reading = segment.read(bytes);
+            check(segment, reading, segment.equals(segments.getLast()), Math.max(snapshot, applied));
+            torn = reading.whole() ? Optional.empty() : Optional.of(segment);
+            last = Math.max(last, reading.last());
+            pace.accept(bytes.length);
         }
         if (applied > last) {
-            throw new DamagedException("the log in " + directory + " ends at entry " + last + ", but entry " + applied
-                    + " was already applied");
+            throw new DamagedException("the log in " + directory + " ends at entry " + last + ", but later entries"
+                    + " were already applied");
         }
+        return torn;
     }
 
-    /** Returns the index of the segment's last entry, after truncating a torn tail. */
-    private long check(LogSegment segment, boolean isLast, long known, long snapshot) throws IOException {
-        byte[] bytes = segment.bytes();
-        LogSegment.Reading reading = segment.read(bytes);
-        boolean complete =
-                segment.end().isEmpty() || reading.last() == segment.end().getAsLong();
-        if (reading.whole() && (complete || isLast)) {
-            return reading.last();
+    /**
+     * @param known an entry that the replica has had. If the open segment ends before it, even a snapshot that covers the
+     *     gap does not help: the entries after the snapshot are lost too.
+     */
+    private static void check(LogSegment segment, LogSegment.Reading reading, boolean isLast, long known)
+            throws DamagedException {
+        if (segment.end().isPresent() ? reading.last() < segment.end().getAsLong() : !isLast && !reading.whole()) {
+            throw damaged(segment, reading, "the file was complete before");
         }
-        if (!isLast || segment.end().isPresent()) {
-            throw damaged(segment, reading, "the log continues after it");
+        if (segment.end().isEmpty() && isLast && reading.last() < known) {
+            throw damaged(segment, reading, "later entries were intact before");
         }
-        if (segment.hasLaterEntry(bytes, reading.length(), reading.last() + SYNC_WINDOW)) {
-            throw damaged(segment, reading, "intact entries follow");
-        }
-        if (known > Math.max(reading.last(), snapshot)) {
-            throw damaged(segment, reading, "entries up to " + known + " were intact before");
-        }
-        truncate(segment, reading);
-        return reading.last();
     }
 
     private void truncate(LogSegment segment, LogSegment.Reading reading) throws IOException {

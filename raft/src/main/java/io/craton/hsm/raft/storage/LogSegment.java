@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +73,7 @@ record LogSegment(Path file, long start, OptionalLong end) {
     }
 
     byte[] bytes() throws IOException {
-        return Files.readAllBytes(file);
+        return Disk.read(file);
     }
 
     Reading read(byte[] bytes) {

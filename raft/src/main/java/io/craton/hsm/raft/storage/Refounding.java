@@ -5,13 +5,11 @@ import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.membership.PeerRecords;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -56,10 +54,11 @@ public final class Refounding {
                         + "\", so that the nodes of the old cluster cannot join it");
             }
             for (GroupId group : groups(next)) {
-                if (!directory.holds(group.uuid(former))) {
+                DataDirectory holder = holder(directory, former, group);
+                if (!holder.holds(group.uuid(former))) {
                     throw new RaftStartException(source + " has no replica of " + group);
                 }
-                if (directory.recovering(group)) {
+                if (holder.recovering(group)) {
                     throw new RaftStartException(
                             source + " was being rebuilt from other nodes and may be missing data of " + group);
                 }
@@ -67,7 +66,7 @@ public final class Refounding {
             Refounding refounding = new Refounding(next);
             List<Position> positions = new ArrayList<>();
             for (GroupId group : groups(next)) {
-                positions.add(refounding.takeReplica(directory, former, group));
+                positions.add(refounding.takeReplica(holder(directory, former, group), former, group));
             }
             Disk.REAL.syncAll(refounding.target.root());
             return positions;
@@ -104,6 +103,11 @@ public final class Refounding {
         }
     }
 
+    /** A replica that was set aside has more than its unfinished successor, if its damage spares the data. */
+    private static DataDirectory holder(DataDirectory directory, String former, GroupId group) {
+        return directory.aside().holds(group.uuid(former)) ? directory.aside() : directory;
+    }
+
     private static List<GroupId> groups(RaftSettings settings) {
         List<GroupId> groups = new ArrayList<>();
         for (int index = 0; index <= settings.tokenGroups(); index++) {
@@ -118,7 +122,6 @@ public final class Refounding {
      */
     private Position takeReplica(DataDirectory directory, String former, GroupId group) throws IOException {
         Path current = directory.current(group.uuid(former));
-        VoteFiles.check(current);
         Path work = scratch(group);
         Path database = work.resolve("replica");
         if (Files.isDirectory(directory.journal(group))) {
@@ -165,7 +168,7 @@ public final class Refounding {
             snapshots.publish(store, at);
         }
         writeMembers(current, at);
-        writeVote(current, at.getTerm());
+        VoteFiles.writeVote(current, at.getTerm(), "");
         Disk.REAL.delete(scratch(group));
         return new Position(group, at.getTerm(), at.getIndex());
     }
@@ -178,19 +181,7 @@ public final class Refounding {
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder()
                         .addPeers(PeerRecords.of(next.selfPeer()).getRaftPeerProto()))
                 .build();
-        Path file = current.resolve("raft-meta.conf");
-        Files.write(file, members.toByteArray());
-    }
-
-    /** A group does not exist without this file. */
-    private static void writeVote(Path current, long term) throws IOException {
-        Properties vote = new Properties();
-        vote.setProperty("term", Long.toString(term));
-        vote.setProperty("votedFor", "");
-        Path file = current.resolve("raft-meta");
-        try (OutputStream out = Files.newOutputStream(file)) {
-            vote.store(out, null);
-        }
+        VoteFiles.writeMembers(current, members);
     }
 
     private Path scratch(GroupId group) {

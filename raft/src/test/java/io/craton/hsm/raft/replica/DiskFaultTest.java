@@ -3,11 +3,9 @@ package io.craton.hsm.raft.replica;
 import static io.craton.hsm.raft.replica.TestCluster.G1;
 import static io.craton.hsm.raft.replica.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.raft.PersistenceIds;
-import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalMachineTest;
 import io.craton.hsm.raft.storage.JournalResult;
@@ -17,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,9 +54,6 @@ class DiskFaultTest {
         cluster.stop(name);
         Files.delete(log);
         Files.move(aside, log);
-        // Ratis 3.3.0 can deadlock with its cache eviction while it closes a failed log. A node's process then exits,
-        // which frees the lock.
-        Files.deleteIfExists(log.resolveSibling("in_use.lock"));
         assertComesBack(name);
     }
 
@@ -88,27 +84,91 @@ class DiskFaultTest {
     }
 
     @Test
-    void damageInTheLogIsNamedWithTheCommandThatRebuildsTheNode() throws IOException {
+    void aNodeWithADamagedLogIsRebuiltAtItsStart() throws IOException {
+        cluster.awaitEqualReplicas(G1);
         String victim = cluster.follower(G1).name();
         cluster.stop(victim);
         Path open = openSegment(victim);
-        try (FileChannel file = FileChannel.open(open, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            ByteBuffer one = ByteBuffer.allocate(1);
-            file.read(one, 200);
-            one.put(0, (byte) (one.get(0) ^ 0x10)).rewind();
-            file.write(one, 200);
-        }
-        Path data = cluster.directory(victim);
-        Path damaged = data.resolveSibling(victim + ".damaged");
-        assertThatThrownBy(() -> cluster.start(victim))
-                .isInstanceOf(RaftStartException.class)
-                .message()
-                .doesNotContain("\n")
-                .contains(open.toString(), "mv " + data + " " + damaged);
+        flip(open, 20);
 
-        Files.move(data, damaged);
-        assertComesBack(victim);
-        Disk.REAL.delete(damaged);
+        assertRebuilt(cluster.start(victim), open.toString());
+    }
+
+    @Test
+    void theScrubFindsADamagedLeaderWhichIsRebuiltOnlyWhenTheOthersAreAMajority() throws IOException {
+        cluster.takeSnapshots(G1);
+        RaftNode leader = cluster.leader(G1);
+        leader.scrubber().pass();
+        assertThat(leader.storage().faults()).isEmpty();
+        String absent = cluster.follower(G1).name();
+        cluster.stop(absent);
+        for (Path snapshot : Disk.entries(cluster.log(leader.name(), G1).resolve("sm"))) {
+            flip(snapshot.resolve("CURRENT"), 3);
+        }
+
+        leader.scrubber().pass();
+
+        assertThat(leader.storage().faults()).singleElement().asString().contains("healthy majority");
+        await().atMost(PATIENCE).until(() -> cluster.leader(G1) != leader);
+        writer.write(3);
+        assertThat(leader.storage().needsRestart()).isFalse();
+        cluster.start(absent);
+        assertRebuilt(cluster.restartWhenAsked(leader.name()), "CURRENT is damaged");
+    }
+
+    @Test
+    void aDistrustedReplicaStopsAtOnceAndIsRebuilt() {
+        RaftNode leader = cluster.leader(G1);
+
+        leader.distrust(G1, "it was rolled back");
+
+        assertThat(leader.status(G1).alive()).isFalse();
+        assertRebuilt(cluster.restartWhenAsked(leader.name()), "it was rolled back");
+    }
+
+    /** Writes to /dev/full fail like those to a full disk. */
+    @Test
+    void anElectionWhileAllDisksAreFullLosesNoVoteAndNoData() throws IOException {
+        List<String> names = cluster.nodes().stream().map(RaftNode::name).toList();
+        RaftNode leader = cluster.leader(G1);
+        String next = cluster.follower(G1).name();
+        for (String name : names) {
+            Files.createSymbolicLink(log(name).resolve("raft-meta.new"), Path.of("/dev/full"));
+        }
+
+        var _ = leader.transferLeadership(G1, next, PATIENCE);
+        await().atMost(PATIENCE).until(() -> cluster.node(next).storage().needsRestart());
+        assertThat(cluster.node(next).storage().faults())
+                .singleElement()
+                .asString()
+                .contains("No space left");
+
+        for (String name : names) {
+            cluster.stop(name);
+            Files.deleteIfExists(log(name).resolve("raft-meta.new"));
+            Files.writeString(log(name).resolve("raft-meta.conf"), ""); // as Ratis leaves it
+        }
+        cluster.startAll();
+        writer.write(1);
+        assertThat(cluster.nodes()).allMatch(node -> node.storage().rebuilds().isEmpty());
+    }
+
+    private void assertRebuilt(RaftNode node, String reason) {
+        await().atMost(PATIENCE).until(() -> !node.status(G1).recovering() && writer.isHeld(node));
+        cluster.awaitEqualReplicas(G1);
+        assertThat(node.storage().rebuilds()).singleElement().satisfies(rebuild -> {
+            assertThat(rebuild.reason()).contains(reason);
+            assertThat(rebuild.finished()).isPresent();
+        });
+    }
+
+    private static void flip(Path path, long position) throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            ByteBuffer one = ByteBuffer.allocate(1);
+            file.read(one, position);
+            one.put(0, (byte) (one.get(0) ^ 0x10)).rewind();
+            file.write(one, position);
+        }
     }
 
     private void assertComesBack(String name) {

@@ -4,6 +4,7 @@ import static io.craton.hsm.raft.replica.TestCluster.G1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.codec.Checksummed;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.raft.PersistenceIds;
@@ -16,6 +17,7 @@ import io.craton.hsm.raft.storage.JournalMachineTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +62,9 @@ class RaftStartTest {
     void refusesTheDataDirectoryOfAnotherNodeOrCluster() throws IOException {
         Path data = directory.resolve("owned");
         Files.createDirectories(data);
-        Files.writeString(data.resolve("identity"), "cluster=test\nnode=n7\ntoken-groups=1\n");
+        Files.write(
+                data.resolve("identity"),
+                Checksummed.wrap("cluster=test\nnode=n7\ntoken-groups=1\n".getBytes(StandardCharsets.UTF_8)));
         assertRefused(settings("owned", freePort(), tls), "node=n7", "node=n1");
     }
 

@@ -256,6 +256,13 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** Does what the process of a node does when a replica has stopped. */
+    RaftNode restartWhenAsked(String name) {
+        await().atMost(PATIENCE).until(() -> node(name).storage().needsRestart());
+        stop(name);
+        return start(name);
+    }
+
     /** Stops a node and deletes its data. */
     void wipe(String name) {
         stop(name);

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.RaftStartException;
+import io.craton.hsm.raft.storage.DataDirectory;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.Founding;
 import io.craton.hsm.raft.storage.JournalMachineTest;
@@ -131,25 +132,43 @@ class WipedNodeTest {
     }
 
     @Test
-    void isRebuiltByTheCommandThatItsRefusalNames() throws IOException {
+    void aNodeThatLostItsVoteDoesNotVoteAndKeepsItsFilesUntilItIsRebuilt() throws IOException {
         cluster = TestCluster.shared();
-        TestWriter writer = new TestWriter(cluster);
-        writer.write(5);
-        String damaged = cluster.follower(G1).name();
-        cluster.stop(damaged);
-        Path data = cluster.directory(damaged);
-        Files.delete(cluster.log(damaged, G1).resolve("current").resolve("raft-meta"));
-        Path moved = data.resolveSibling(damaged + ".damaged");
-        assertThatThrownBy(() -> cluster.start(damaged))
-                .isInstanceOf(RaftStartException.class)
-                .hasMessageContaining("mv " + data + " " + moved);
+        TestWriter writer = acknowledgedOnlyByN1AndN2();
+        cluster.stop("n2");
+        cluster.stop("n1");
+        Files.writeString(cluster.log("n2", G1).resolve("current/raft-meta"), "");
+        DataDirectory aside = new DataDirectory(cluster.directory("n2")).aside();
 
-        Files.move(data, moved);
-        RaftNode back = cluster.start(damaged);
+        RaftNode damaged = cluster.start("n2");
+        cluster.start("n3");
+        await().during(A_WHILE)
+                .atMost(A_WHILE.multipliedBy(2))
+                .until(() -> cluster.node("n3").leader(G1).isEmpty());
+        assertThat(aside.holds(G1.uuid("test"))).isTrue();
+
+        cluster.start("n1");
         await().atMost(PATIENCE)
-                .until(() -> writer.isHeld(back) && !back.status(G1).recovering());
+                .until(() -> writer.isHeld(damaged) && !damaged.status(G1).recovering());
         cluster.awaitEqualReplicas(G1);
-        Disk.REAL.delete(moved);
+        assertThat(aside.holds(G1.uuid("test"))).isFalse();
+    }
+
+    @Test
+    void aSingleNodeLeavesItsDamagedFilesInPlace() throws IOException {
+        cluster = own = TestCluster.of(directory, 1).startAll();
+        cluster.stop("n1");
+        Path vote = cluster.log("n1", G1).resolve("current/raft-meta");
+        byte[] intact = Files.readAllBytes(vote);
+        Files.writeString(vote, "");
+
+        assertThatThrownBy(() -> cluster.start("n1"))
+                .isInstanceOf(RaftStartException.class)
+                .hasMessageContainingAll(vote.toString(), "too few other nodes");
+
+        Files.write(vote, intact);
+        cluster.start("n1");
+        new TestWriter(cluster).write(1);
     }
 
     @Test

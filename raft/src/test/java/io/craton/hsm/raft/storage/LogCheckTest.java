@@ -93,7 +93,7 @@ class LogCheckTest {
         int third = 8 + frame(0).length + 2 * frame(1).length;
         Arrays.fill(wrong, third, third + frame(3).length, (byte) 0);
         Files.write(open, wrong);
-        assertDamaged(NONE, 3, "entries up to 3 were intact before");
+        assertDamaged(NONE, 3, "later entries were intact before");
         check(NONE, 2);
         assertThat(open).hasSize(third);
     }
@@ -125,8 +125,7 @@ class LogCheckTest {
     void refusesAFinishedFileThatLostItsEnd() throws IOException {
         Path closed = closed(0, 9);
         Files.write(closed, Arrays.copyOf(Files.readAllBytes(closed), (int) Files.size(closed) - frame(9).length));
-        check(NONE, 8);
-        assertDamaged(NONE, 9, "ends at entry 8");
+        assertDamaged(NONE, 8, "after entry 8");
         open(10, 2, new byte[0]);
         assertDamaged(NONE, 11, closed.toString());
     }
@@ -142,8 +141,27 @@ class LogCheckTest {
     void refusesALogThatEndsBeforeWhatWasApplied() throws IOException {
         open(0, 5, new byte[0]);
         check(NONE, 4);
-        assertDamaged(NONE, 5, "ends at entry 4, but entry 5");
-        check(5, 5);
+        assertDamaged(NONE, 5, "after entry 4");
+        assertDamaged(5, 5, "after entry 4");
+    }
+
+    @Test
+    void refusesALogWithoutItsLastFile() throws IOException {
+        closed(0, 9);
+
+        assertDamaged(NONE, 10, "ends at entry 9");
+        check(10, 10);
+    }
+
+    @Test
+    void doesNotTakeDamageBehindTheSnapshotForAnIncompleteWrite() throws IOException {
+        Path open = open(0, 10, new byte[512]);
+        byte[] wrong = Files.readAllBytes(open);
+        wrong[8 + frame(0).length + 10] ^= 1;
+        Files.write(open, wrong);
+
+        assertDamaged(7, 7, open + " is damaged at byte");
+        assertThat(Files.readAllBytes(open)).isEqualTo(wrong);
     }
 
     private void check(long snapshot, long applied) throws IOException {

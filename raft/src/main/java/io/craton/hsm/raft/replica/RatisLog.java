@@ -1,0 +1,136 @@
+package io.craton.hsm.raft.replica;
+
+import io.craton.hsm.raft.storage.VoteFiles;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.util.function.Consumer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.server.storage.RaftStorageMetadataFile;
+import org.apache.ratis.util.AwaitToRun;
+
+/** Corrects how the log of Ratis 3.3.0 behaves on a failing disk. It has no API for this, so reflection is used. */
+final class RatisLog {
+    private RatisLog() {}
+
+    /**
+     * Makes a replica store its votes with {@link VoteFiles}. Ratis would empty the file on a full disk, and its election
+     * thread would end without a trace.
+     *
+     * @param failed is told when a vote cannot be stored; the replica must then stop
+     */
+    static void protectVotes(RaftServer.Division division, Consumer<IOException> failed) throws IOException {
+        RaftLog log = division.getRaftLog();
+        // Ratis changes the term and the vote under this lock.
+        synchronized (division) {
+            Votes votes = new Votes(division.getRaftStorage(), failed);
+            votes.write(log.loadMetadata());
+            try {
+                field(log, "storage").set(log, votes);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("unsupported Ratis version: cannot replace its metadata file", e);
+            }
+        }
+    }
+
+    /** Closing a log waits for its eviction thread, under a lock that the thread may need. This removes the wait. */
+    static void preventDeadlockOnClose(RaftServer.Division division) {
+        RaftLog log = division.getRaftLog();
+        try {
+            Field eviction = field(log, "cacheEviction");
+            eviction.set(log, new Eviction((AwaitToRun) eviction.get(log)));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("unsupported Ratis version: cannot replace its cache eviction", e);
+        }
+    }
+
+    private static Field field(RaftLog log, String name) throws NoSuchFieldException {
+        Field field = log.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    private static final class Eviction extends AwaitToRun {
+        private final AwaitToRun running;
+
+        Eviction(AwaitToRun running) {
+            super(running, () -> {});
+            this.running = running;
+        }
+
+        @Override
+        public void signal() {
+            running.signal();
+        }
+
+        @Override
+        public void close() {
+            Thread.ofVirtual().name("raft-eviction-close").start(running::close);
+        }
+    }
+
+    private static final class Votes implements RaftStorage, RaftStorageMetadataFile {
+        private final RaftStorage storage;
+        private final Consumer<IOException> failed;
+        private RaftStorageMetadata stored = RaftStorageMetadata.getDefault(); // guarded by this
+
+        Votes(RaftStorage storage, Consumer<IOException> failed) {
+            this.storage = storage;
+            this.failed = failed;
+        }
+
+        synchronized void write(RaftStorageMetadata vote) throws IOException {
+            VoteFiles.writeVote(
+                    getStorageDir().getCurrentDir().toPath(),
+                    vote.getTerm(),
+                    vote.getVotedFor().toString());
+            stored = vote;
+        }
+
+        @Override
+        public synchronized void persist(RaftStorageMetadata vote) throws IOException {
+            try {
+                if (!vote.equals(stored)) {
+                    write(vote);
+                }
+            } catch (IOException e) {
+                failed.accept(e);
+                throw e;
+            }
+        }
+
+        @Override
+        public synchronized RaftStorageMetadata getMetadata() {
+            return stored;
+        }
+
+        @Override
+        public RaftStorageMetadataFile getMetadataFile() {
+            return this;
+        }
+
+        @Override
+        public void initialize() throws IOException {
+            storage.initialize();
+        }
+
+        @Override
+        public RaftStorageDirectory getStorageDir() {
+            return storage.getStorageDir();
+        }
+
+        @Override
+        public CorruptionPolicy getLogCorruptionPolicy() {
+            return storage.getLogCorruptionPolicy();
+        }
+
+        @Override
+        public void close() throws IOException {
+            storage.close();
+        }
+    }
+}
