@@ -86,7 +86,7 @@ class ClusterSetupIT {
     private static String setUpAndSign(RootFileSystem first) {
         String out = shown(first.run("craton-hsm", "setup").succeeds());
         assertThat(out).contains("is serving at " + FIRST);
-        String commands = find("(?s)(sudo pkcs11-tool.*hello\\.sig)", out).replace("sudo ", "");
+        String commands = find("(?s)(tool='.*hello\\.sig\")", out).replace("sudo ", "");
         first.shell("cd /tmp\n" + commands + "\ntest -s hello.sig").succeeds();
         assertThat(first.run("craton-admin", "status").succeeds().out()).contains("level " + BuildLevel.get());
         assertThat(first.run("craton-hsm", "setup").succeeds().out()).contains("Nothing was changed");

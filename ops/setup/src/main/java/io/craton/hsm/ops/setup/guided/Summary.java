@@ -24,10 +24,9 @@ final class Summary {
             %14$s
             Create a key and sign with it (needs the packages craton-hsm-client and opensc):
 
-              sudo pkcs11-tool --module %s \\
-                --pin "$(sudo cat %4$s)" --keypairgen --key-type EC:prime256v1 --id 01
-              echo hello | sudo pkcs11-tool --module %6$s \\
-                --pin "$(sudo cat %4$s)" --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig
+              tool='PIN=$(cat %4$s) pkcs11-tool --pin env:PIN --module %s'
+              sudo sh -c "$tool --keypairgen --key-type EC:prime256v1 --id 01"
+              echo hello | sudo sh -c "$tool --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig"
 
             To let an application use a key, register it (see docs/operate/applications.md).
 
