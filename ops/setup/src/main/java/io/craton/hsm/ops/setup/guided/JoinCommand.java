@@ -31,12 +31,12 @@ import picocli.CommandLine.Parameters;
         description = {
             "Add this machine to a cluster, as a new node.",
             "Creates the node's key, gets its certificate, its configuration and the cluster key from the first node,"
-                    + " starts it, and waits until it serves. If it is interrupted, run it again with the same token."
+                    + " starts it, and waits until it serves. If it is interrupted, run it again, with the same token or a new one."
         },
         footer = {
             "%nExamples:",
-            "  sudo craton-hsm join 192.0.2.11               asks for the token",
-            "  sudo craton-hsm join 192.0.2.11 craton1-...   other users can see the token",
+            "  sudo craton-hsm join 192.0.2.11                     asks for the token",
+            "  sudo craton-hsm join 192.0.2.11 --token-file FILE",
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })
 public final class JoinCommand extends GuidedCommand {
@@ -49,8 +49,8 @@ public final class JoinCommand extends GuidedCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "TOKEN",
-            description = "The join token. Other users can see it in the process list; if it is left out, it is read"
-                    + " from standard input.")
+            description = "The join token. Leave it out to have it read from standard input: other users can see"
+                    + " arguments, and sudo logs them.")
     private @Nullable String token;
 
     @Option(names = "--token-file", paramLabel = "FILE", description = "Read the token from this file.")
@@ -147,18 +147,26 @@ public final class JoinCommand extends GuidedCommand {
         Member self = conf.self();
         retry().until(Retry.LOCAL, node::untilStarted);
         progress("Adding " + self.name() + " to the cluster " + conf.clusterName() + "...");
-        // The listener ends with its last token, so the node itself is asked whether an earlier request succeeded.
-        retry().until(Retry.REMOTE, () -> node.isMember() ? Optional.empty() : add(joiner, self));
-        retry().until(Retry.LOCAL, node::untilServing);
+        becomeMember(joiner, node, self, retry());
         print(Summary.ofJoin(installation, conf));
         joiner.finish();
     }
 
-    private Optional<String> add(Joiner joiner, Member self) {
+    /**
+     * Only the cluster knows whether an earlier attempt succeeded: a leader also sends data to a node that it rejects
+     * afterwards. So this asks until the cluster confirms it, or until the node serves, because the listener ends with
+     * its last token.
+     */
+    static void becomeMember(Joiner joiner, LocalNode node, Member self, Retry retry) throws InterruptedException {
+        retry.until(Retry.REMOTE, () -> node.untilServing().flatMap(_ -> add(joiner, self, retry)));
+        retry.until(Retry.LOCAL, node::untilServing);
+    }
+
+    private static Optional<String> add(Joiner joiner, Member self, Retry retry) {
         try {
             return joiner.add();
         } catch (SetupException e) {
-            progress("An operator can also add the node, after which this command can finish:\n"
+            retry.progress().accept("An operator can also add the node, after which this command can finish:\n"
                     + "  craton-admin node add %s --host %s --raft-port %s --actor-port %s"
                             .formatted(self.name(), self.host(), self.raftPort(), self.actorPort()));
             throw e;

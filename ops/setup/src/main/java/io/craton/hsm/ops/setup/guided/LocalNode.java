@@ -122,14 +122,6 @@ final class LocalNode {
                         : "the node has not heard from a leader of " + missing);
     }
 
-    /** Whether a leader sends data to the node, which it does only to members. */
-    boolean isMember() {
-        return status().stream()
-                .flatMap(status -> status.path("groups").valueStream())
-                .anyMatch(group ->
-                        group.hasNonNull("leader") && group.path("appliedIndex").asLong() > 0);
-    }
-
     /** Empty if the node does not answer. */
     private Optional<JsonNode> status() {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(installation.statusSocket()))) {

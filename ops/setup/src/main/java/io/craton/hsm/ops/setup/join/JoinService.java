@@ -2,6 +2,8 @@ package io.craton.hsm.ops.setup.join;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.craton.hsm.ops.setup.pki.Purpose;
+import java.util.Objects;
 import com.typesafe.config.ConfigException;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.setup.cluster.Cluster;
@@ -48,6 +50,8 @@ final class JoinService {
     private static final int MAX_KEY_BYTES = 64 * 1024;
 
     private static final Refused INVALID = new Refused("the join token is not valid for this cluster");
+    private static final Refused START_AGAIN = new Refused("this machine began to join with a token that was revoked or"
+            + " is no longer known; to start again, see \"If a join fails\" in docs/install/cluster-setup.md");
     private static final String NEW_TOKEN = "; create a new one with \"craton-hsm join-token create\"";
 
     private final Installation installation;
@@ -116,12 +120,43 @@ final class JoinService {
         if (!token.openAt(clock.instant())) {
             return new Refused("the join token expired at " + token.expires() + NEW_TOKEN);
         }
-        if (claim == null) {
-            return adding
-                    ? new Refused("this machine began to join with another token")
-                    : claim(cluster, token, request);
+        if (claim != null) {
+            return proceed(cluster, token, claim, request);
         }
-        return adding ? add(token, claim) : sendFiles(cluster, token, claim, request);
+        Optional<TokenRecord> earlier = earlierAttempt(cluster, request);
+        if (earlier.isPresent()) {
+            return takeOver(cluster, token, earlier.get(), request);
+        }
+        return adding ? START_AGAIN : claim(cluster, token, request);
+    }
+
+    private JoinReply proceed(Cluster cluster, TokenRecord token, Claim claim, JoinRequest request) {
+        return request.step() == JoinRequest.Step.ADD ? add(token, claim) : sendFiles(cluster, token, claim, request);
+    }
+
+    /** The token with which the same machine got a certificate that is still in force, unless its node was removed. */
+    private Optional<TokenRecord> earlierAttempt(Cluster cluster, JoinRequest request) {
+        return store.all().stream()
+                .filter(token -> token.state() != State.REVOKED
+                        && token.claim() instanceof Claim claim
+                        && Sha256.matches(request.key().getEncoded(), claim.keyDigest())
+                        && isCertified(cluster, claim.name())
+                        && (token.state() != State.USED || api.members().names().contains(claim.name())))
+                .findFirst();
+    }
+
+    private static boolean isCertified(Cluster cluster, String name) {
+        return cluster.authority(Purpose.NODES).records().stream()
+                .anyMatch(each -> each.subject().name().equals(name) && each.revoked() == null);
+    }
+
+    /** A new token continues where an expired or lost one has stopped, and replaces it. */
+    private JoinReply takeOver(Cluster cluster, TokenRecord token, TokenRecord earlier, JoinRequest request) {
+        Claim claim = Objects.requireNonNull(earlier.claim());
+        TokenRecord claimed = store.save(token.claimed(claim, clock.instant().plus(TIME_TO_FINISH)));
+        store.delete(earlier);
+        log.accept(request.token() + " replaces the token " + earlier.id() + " for " + claim.name());
+        return proceed(cluster, claimed, claim, request);
     }
 
     /** A refusal leaves the token unused. */

@@ -139,10 +139,14 @@ public final class Joiner {
                     || e instanceof NoRouteToHostException
                     || e instanceof SocketTimeoutException;
             if (unreachable && !hasAnswered) {
-                throw new SetupException(
-                        "cannot connect to " + client + " (" + e.getMessage() + "); the port is open only while a join"
-                                + " token is: check \"craton-hsm join-token list\" on that machine, and its firewall",
-                        e);
+                String reason = "cannot connect to " + client + " (" + e.getMessage() + "); the port is open only while"
+                        + " a join token is: check \"craton-hsm join-token list\" on that machine, and its firewall";
+                if (step == JoinRequest.Step.FILES) {
+                    throw new SetupException(reason, e);
+                }
+                // An earlier attempt may have used up the last token.
+                return new JoinReply.Wait(
+                        reason + ". If the token is \"used\", the node is catching up. If it has expired, use a new one");
             }
             return new JoinReply.Wait("no answer from " + client + " (" + e.getMessage() + ")");
         }

@@ -18,13 +18,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a first node n1 at 192.0.2.11, and its join listener on loopback. No node is running. */
-final class JoinFixture implements ClusterApi, AutoCloseable {
+public final class JoinFixture implements ClusterApi, AutoCloseable {
     static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     final Installation first;
     final JoinTokens tokens;
     final List<String> log = new CopyOnWriteArrayList<>();
-    final List<String> members = new CopyOnWriteArrayList<>(List.of("n1"));
+    public final List<String> members = new CopyOnWriteArrayList<>(List.of("n1"));
     volatile List<String> changing = List.of();
     volatile int level = BuildLevel.get();
     volatile boolean replacingKey;
@@ -35,7 +35,7 @@ final class JoinFixture implements ClusterApi, AutoCloseable {
 
     private final Path directory;
 
-    JoinFixture(Path directory) {
+    public JoinFixture(Path directory) {
         this.directory = directory;
         this.first = machine("first");
         NewCluster.onThisMachine(first, "test", new Node("n1", "192.0.2.11", Ports.STANDARD));
@@ -56,25 +56,25 @@ final class JoinFixture implements ClusterApi, AutoCloseable {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
     }
 
-    JoinToken token() {
+    public JoinToken token() {
         return tokens.create(Duration.ofHours(1));
     }
 
-    String state(JoinToken token) {
+    public String state(JoinToken token) {
         return new TokenStore(first).find(token.id()).orElseThrow().describe(now());
     }
 
-    Installation machine(String name) {
+    public Installation machine(String name) {
         Path root = directory.resolve(name);
         return new Installation(root.resolve("etc"), root.resolve("data"), root.resolve("run"), null);
     }
 
     /** As a new run of {@code join} on the machine. */
-    Joiner joiner(String machine, JoinToken token) {
+    public Joiner joiner(String machine, JoinToken token) {
         return new Joiner(machine(machine), address(), token);
     }
 
-    Optional<String> install(String machine, JoinToken token, String host) {
+    public Optional<String> install(String machine, JoinToken token, String host) {
         return joiner(machine, token).install("", host, UnaryOperator.identity());
     }
 

@@ -228,6 +228,42 @@ class JoinTest {
     }
 
     @Test
+    void newTokenContinuesTheJoinOfTheSameMachineAtEitherStep() {
+        UnaryOperator<Map<NodeFile, byte[]>> crash = _ -> {
+            throw new SetupException("crash");
+        };
+        JoinToken lost = cluster.token();
+        assertRefused(() -> cluster.joiner("a", lost).install("", HOST, crash), "crash");
+        assertThat(cluster.install("a", cluster.token(), HOST)).isEmpty();
+        assertRefused(() -> cluster.joiner("a", lost).add(), "not valid");
+        cluster.elapsed = JoinService.TIME_TO_FINISH;
+        JoinToken last = cluster.token();
+
+        assertRefused(() -> cluster.joiner("b", last).add(), "to start again");
+        assertThat(cluster.joiner("a", last).add()).isEmpty();
+
+        assertThat(cluster.members).containsExactly("n1", "n2");
+        assertThat(certificatesOf("n2")).hasSize(1);
+        assertThat(cluster.state(last)).isEqualTo("used");
+    }
+
+    @Test
+    void newTokenDoesNotBringBackRemovedOrRevokedNodes() {
+        JoinToken used = cluster.token();
+        assertThat(cluster.install("a", used, HOST)).isEmpty();
+        assertThat(cluster.joiner("a", used).add()).isEmpty();
+        cluster.members.remove("n2");
+        JoinToken revoked = cluster.token();
+        assertThat(cluster.install("b", revoked, "192.0.2.13")).isEmpty();
+        assertThat(cluster.tokens.revoke(revoked.id())).isPresent();
+        JoinToken next = cluster.token();
+
+        assertRefused(() -> cluster.joiner("a", next).add(), "to start again");
+        assertRefused(() -> cluster.joiner("b", next).add(), "to start again");
+        assertThat(cluster.state(next)).isEqualTo("unused");
+    }
+
+    @Test
     void refusesNamesAndHostsOfOtherNodesWithoutUsingUpTheToken() {
         assertThat(cluster.install("a", cluster.token(), "hsm2.example.org")).isEmpty();
         JoinToken token = cluster.token();
