@@ -70,6 +70,7 @@ final class OpenApi {
         }
         if (route.method().changes()) {
             parameter(parameters, "Idempotency-Key", "header", false, string());
+            parameter(parameters, "Idempotency-Attempt", "header", false, string());
         }
         ObjectNode responses = operation.putObject("responses");
         ObjectNode success = responses.putObject(String.valueOf(route.status())).put("description", "Done");

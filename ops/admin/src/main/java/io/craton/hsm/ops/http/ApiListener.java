@@ -97,7 +97,8 @@ public final class ApiListener implements AutoCloseable {
                 Optional.ofNullable(context.header("Authorization")),
                 BrowserOrigin.isForeign(context.req()),
                 Optional.ofNullable(context.contentType()),
-                Optional.ofNullable(context.header("Idempotency-Key")),
+                Optional.ofNullable(context.header("Idempotency-Key"))
+.map(key -> IdempotencyKey.of(key, context.header("Idempotency-Attempt"))),
                 context.pathParamMap(),
                 context.queryParamMap(),
                 body);

@@ -20,10 +20,15 @@ record ApiRequest(
         Optional<String> authorization,
         boolean crossOrigin,
         Optional<String> contentType,
-        Optional<String> idempotencyKey,
+        Optional<IdempotencyKey> idempotencyKey,
         Map<String, String> pathParameters,
         Map<String, List<String>> query,
         byte[] body) {
+    /** Whether the request only asks for the answer to an earlier one, and must not be executed. */
+    boolean isRepetition() {
+        return idempotencyKey.filter(key -> key.attempt() == IdempotencyKey.Attempt.LATER).isPresent();
+    }
+
     @Override
     public String toString() {
         return "ApiRequest[" + source + "]";

@@ -139,8 +139,8 @@ final class Dispatcher {
                 || Route.NotCached.class.isAssignableFrom(route.response())) {
             return logged(route, id, operator, handle(route, request, id, Optional.of(operator)));
         }
-        String key = request.idempotencyKey().get();
-        if (!IdempotencyKeys.isKey(key)) {
+        IdempotencyKey key = request.idempotencyKey().get();
+        if (!IdempotencyKeys.isKey(key.text())) {
             return problem(
                     Problem.of(
                             ProblemKind.MALFORMED_REQUEST,
@@ -155,13 +155,13 @@ final class Dispatcher {
                 try {
                     answer = logged(route, id, operator, handle(route, request, id, Optional.of(operator)));
                 } finally {
-                    keys.finish(operator.id(), key, answer);
+                    keys.finish(operator.id(), key.text(), answer);
                 }
                 yield answer;
             }
             case IdempotencyKeys.Found.Replay(ApiResponse answer) -> answer.with("Idempotency-Replayed", "true");
             case IdempotencyKeys.Found.InProgress _ ->
-                problem(Problem.of(ProblemKind.CONFLICT, "The first request with this key is still in progress."), id);
+                problem(Problem.of(ProblemKind.CONFLICT, "The first request with this key is still in progress."), id).with("Retry-After", "1");
             case IdempotencyKeys.Found.Reused _ ->
                 problem(Problem.of(ProblemKind.KEY_REUSED, "Use a new key for each new request."), id);
             case IdempotencyKeys.Found.Full _ ->
@@ -192,6 +192,13 @@ final class Dispatcher {
             return problem(
                     Problem.of(
                             ProblemKind.WRONG_CONTENT_TYPE, "Send the header Content-Type: " + route.bodyType() + "."),
+                    id);
+        }
+        if (route.method().changes() && request.isRepetition()) {
+            return problem(
+                    Problem.of(
+                            ProblemKind.UNAVAILABLE,
+                            "This node has no answer to the first attempt. Check whether the change was made."),
                     id);
         }
         try (RequestPins pins = new RequestPins()) {

@@ -18,6 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Caches the responses to changes that have an idempotency key. For ten minutes, the same operator gets the first
  * response again for the same key and request. Only an HMAC of the request is stored. The cache is local to this node.
+ * Clients that number their attempts are never refused for lack of room: their oldest responses are dropped instead.
  * Thread-safe.
  */
 final class IdempotencyKeys {
@@ -29,7 +30,7 @@ final class IdempotencyKeys {
 
     private record Name(OperatorId operator, String key) {}
 
-    private record Entry(byte[] digest, Optional<ApiResponse> answer, long sinceNanos) {}
+    private record Entry(byte[] digest, Optional<ApiResponse> answer, long sinceNanos, boolean isNumbered) {}
 
     /** The result of looking up a key. */
     sealed interface Found {
@@ -82,9 +83,9 @@ final class IdempotencyKeys {
         }
     }
 
-    synchronized Found begin(OperatorId operator, String key, byte[] digest, long nowNanos) {
+    synchronized Found begin(OperatorId operator, IdempotencyKey key, byte[] digest, long nowNanos) {
         forget(nowNanos);
-        Name name = new Name(operator, key);
+        Name name = new Name(operator, key.text());
         Entry known = entries.get(name);
         if (known != null) {
             if (!MessageDigest.isEqual(known.digest(), digest)) {
@@ -92,28 +93,45 @@ final class IdempotencyKeys {
             }
             return known.answer().<Found>map(Found.Replay::new).orElse(Found.InProgress.IN_PROGRESS);
         }
-        if (entries.size() >= MAX_KEPT
-                || entries.keySet().stream()
-                                .filter(each -> each.operator().equals(operator))
-                                .count()
-                        >= MAX_KEPT_PER_OPERATOR) {
-            return Found.Full.FULL;
+        boolean isNumbered = key.attempt() != IdempotencyKey.Attempt.UNSTATED;
+        if (!makeRoom(operator)) {
+            return isNumbered ? Found.First.FIRST : Found.Full.FULL;
         }
-        entries.put(name, new Entry(digest, Optional.empty(), nowNanos));
+        entries.put(name, new Entry(digest, Optional.empty(), nowNanos, isNumbered));
         return Found.First.FIRST;
     }
 
-    /** Stores the response. A response that calls for a retry is dropped, so that the retry is executed. */
+    /** Whether there is room for another entry, if necessary after the oldest one that may go has been dropped. */
+    private boolean makeRoom(OperatorId operator) {
+        boolean hasAllOwn = entries.keySet().stream().filter(each -> each.operator().equals(operator)).count()
+                >= MAX_KEPT_PER_OPERATOR;
+        if (!hasAllOwn && entries.size() < MAX_KEPT) {
+            return true;
+        }
+        Optional<Name> oldest = entries.entrySet().stream()
+                .filter(each -> each.getValue().isNumbered() && each.getValue().answer().isPresent())
+                .map(Map.Entry::getKey)
+                .filter(each -> !hasAllOwn || each.operator().equals(operator))
+                .findFirst();
+        oldest.ifPresent(entries::remove);
+        return oldest.isPresent();
+    }
+
+    /**
+     * Stores the response. One that calls for a retry is dropped, so that the retry is executed, unless attempts are
+     * numbered.
+     */
     synchronized void finish(OperatorId operator, String key, ApiResponse answer) {
         Name name = new Name(operator, key);
         Entry begun = entries.get(name);
         if (begun == null) {
             return;
         }
-        if (answer.status() >= 500 || answer.status() == 429 || answer.status() == PendingApproval.STATUS) {
+        boolean callsForRetry = answer.status() >= 500 || answer.status() == 429 || answer.status() == PendingApproval.STATUS;
+        if (callsForRetry && !begun.isNumbered()) {
             entries.remove(name);
         } else {
-            entries.put(name, new Entry(begun.digest(), Optional.of(answer), begun.sinceNanos()));
+            entries.put(name, new Entry(begun.digest(), Optional.of(answer), begun.sinceNanos(), begun.isNumbered()));
         }
     }
 

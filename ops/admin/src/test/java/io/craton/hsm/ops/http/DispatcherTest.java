@@ -240,6 +240,21 @@ class DispatcherTest {
     }
 
     @Test
+    void neverExecutesALaterAttempt() throws IOException {
+        String waits = "{\"name\":\"waits\",\"pin\":\"1\"}";
+        dispatcher.serve(order, request(waits, "application/json", "known", "1"));
+        ApiResponse known = dispatcher.serve(order, request(waits, "application/json", "known", "2"));
+        ApiResponse forgotten =
+                dispatcher.serve(order, request("{\"name\":\"x\",\"pin\":\"1\"}", "application/json", "other", "2"));
+
+        assertThat(known.status()).isEqualTo(202);
+        assertThat(known.headers()).containsKey("Idempotency-Replayed");
+        assertProblem(forgotten, 503, "unavailable");
+        assertThat(forgotten.headers()).doesNotContainKey("Idempotency-Replayed");
+        assertThat(trail.entries).extracting(AuditEntry::result).containsExactly("APPROVAL_PENDING");
+    }
+
+    @Test
     void forgetsTheKeyOfARequestThatEndedInADefect() {
         String body = "{\"name\":\"defect\",\"pin\":\"1\"}";
         assertThat(dispatcher
@@ -352,13 +367,17 @@ class DispatcherTest {
     }
 
     private static ApiRequest request(String body, String contentType, @Nullable String key) {
+        return request(body, contentType, key, null);
+    }
+
+    private static ApiRequest request(String body, String contentType, @Nullable String key, @Nullable String attempt) {
         return new ApiRequest(
                 "192.0.2.1",
                 List.of(),
                 Optional.empty(),
                 false,
                 Optional.of(contentType),
-                Optional.ofNullable(key),
+                Optional.ofNullable(key).map(text -> IdempotencyKey.of(text, attempt)),
                 Map.of("id", "7"),
                 Map.of(),
                 body.getBytes(UTF_8));

@@ -15,53 +15,72 @@ class IdempotencyKeysTest {
     private final IdempotencyKeys keys = new IdempotencyKeys();
     private final byte[] request = keys.digest("POST /a", new byte[] {1});
 
+    private static IdempotencyKey key(String text) {
+        return IdempotencyKey.of(text, null);
+    }
+
+    @Test
+    void numberedAttemptsDisplaceOnlyEachOther() {
+        keys.begin(ANNE, key("kept"), request, 0);
+        keys.finish(ANNE, "kept", DONE);
+        for (int i = 0; i < IdempotencyKeys.MAX_KEPT_PER_OPERATOR; i++) {
+            assertThat(keys.begin(ANNE, IdempotencyKey.of("k" + i, "1"), request, 0)).isEqualTo(Found.First.FIRST);
+            keys.finish(ANNE, "k" + i, DONE);
+        }
+
+        assertThat(keys.begin(ANNE, IdempotencyKey.of("k1", "2"), request, 0)).isEqualTo(new Found.Replay(DONE));
+        assertThat(keys.begin(ANNE, IdempotencyKey.of("k0", "2"), request, 0)).isEqualTo(Found.First.FIRST);
+        assertThat(keys.begin(ANNE, key("another"), request, 0)).isEqualTo(Found.First.FIRST);
+        assertThat(keys.begin(ANNE, key("kept"), request, 0)).isEqualTo(new Found.Replay(DONE));
+    }
+
     @Test
     void givesTheFirstAnswerAgain() {
-        assertThat(keys.begin(ANNE, "k", request, 0)).isEqualTo(Found.First.FIRST);
-        assertThat(keys.begin(ANNE, "k", request, 0)).isEqualTo(Found.InProgress.IN_PROGRESS);
+        assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
+        assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.InProgress.IN_PROGRESS);
         keys.finish(ANNE, "k", DONE);
-        assertThat(keys.begin(ANNE, "k", request, 0)).isEqualTo(new Found.Replay(DONE));
+        assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(new Found.Replay(DONE));
     }
 
     @Test
     void refusesAKeyUsedForAnotherRequest() {
-        keys.begin(ANNE, "k", request, 0);
-        assertThat(keys.begin(ANNE, "k", keys.digest("POST /a", new byte[] {2}), 0))
+        keys.begin(ANNE, key("k"), request, 0);
+        assertThat(keys.begin(ANNE, key("k"), keys.digest("POST /a", new byte[] {2}), 0))
                 .isEqualTo(Found.Reused.REUSED);
-        assertThat(keys.begin(ANNE, "k", keys.digest("POST /b", new byte[] {1}), 0))
+        assertThat(keys.begin(ANNE, key("k"), keys.digest("POST /b", new byte[] {1}), 0))
                 .isEqualTo(Found.Reused.REUSED);
     }
 
     @Test
     void keepsOperatorsApart() {
-        keys.begin(ANNE, "k", request, 0);
+        keys.begin(ANNE, key("k"), request, 0);
         keys.finish(ANNE, "k", DONE);
-        assertThat(keys.begin(BOB, "k", request, 0)).isEqualTo(Found.First.FIRST);
+        assertThat(keys.begin(BOB, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
     }
 
     @Test
     void doesNotKeepAnAnswerThatAsksToTryAgain() {
-        keys.begin(ANNE, "k", request, 0);
+        keys.begin(ANNE, key("k"), request, 0);
         keys.finish(ANNE, "k", new ApiResponse(503, "application/problem+json", new byte[0], Map.of()));
-        assertThat(keys.begin(ANNE, "k", request, 0)).isEqualTo(Found.First.FIRST);
+        assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
     }
 
     @Test
     void forgetsAfterItsTime() {
-        keys.begin(ANNE, "k", request, 0);
+        keys.begin(ANNE, key("k"), request, 0);
         keys.finish(ANNE, "k", DONE);
         long kept = IdempotencyKeys.KEPT.toNanos();
-        assertThat(keys.begin(ANNE, "k", request, kept - 1)).isEqualTo(new Found.Replay(DONE));
-        assertThat(keys.begin(ANNE, "k", request, kept)).isEqualTo(Found.First.FIRST);
+        assertThat(keys.begin(ANNE, key("k"), request, kept - 1)).isEqualTo(new Found.Replay(DONE));
+        assertThat(keys.begin(ANNE, key("k"), request, kept)).isEqualTo(Found.First.FIRST);
     }
 
     @Test
     void remembersABoundedNumberForOneOperator() {
         for (int i = 0; i < IdempotencyKeys.MAX_KEPT_PER_OPERATOR; i++) {
-            assertThat(keys.begin(ANNE, "k" + i, request, 0)).isEqualTo(Found.First.FIRST);
+            assertThat(keys.begin(ANNE, key("k" + i), request, 0)).isEqualTo(Found.First.FIRST);
         }
-        assertThat(keys.begin(ANNE, "one-more", request, 0)).isEqualTo(Found.Full.FULL);
-        assertThat(keys.begin(BOB, "k", request, 0)).isEqualTo(Found.First.FIRST);
+        assertThat(keys.begin(ANNE, key("one-more"), request, 0)).isEqualTo(Found.Full.FULL);
+        assertThat(keys.begin(BOB, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
     }
 
     @Test

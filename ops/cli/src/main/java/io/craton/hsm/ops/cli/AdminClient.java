@@ -3,66 +3,47 @@ package io.craton.hsm.ops.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
-import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.cli.ApiTransport.NoAnswerException;
+import io.craton.hsm.ops.cli.ApiTransport.Request;
 import io.craton.hsm.ops.program.ExitCode;
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.ConnectException;
-import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.net.SocketException;
-import java.net.URI;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Client of the administration API. It sticks to the first reachable node, because token sessions are local to a node.
- * Reads fail over to the next node; a change is sent to one node only. Not thread-safe.
+ * It connects again if a connection breaks. Reads fail over to the next node; a change is executed at most once. Not
+ * thread-safe.
  */
 final class AdminClient {
     private static final int MAX_LIMITED_ATTEMPTS = 10;
     private static final Duration LIMITED_DELAY = Duration.ofSeconds(1);
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
+    /** For one request to one node, as long as its connections break. */
+    static final int MAX_CONNECTIONS = 3;
+
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(200);
 
     /** Longer than the API's own 15 s timeout. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration PATIENT_TIMEOUT = Duration.ofMinutes(30);
 
-    /** How long to wait for a TLS alert that rejects the client certificate. */
-    private static final int ALERT_MILLIS = 2_000;
-
-    private static final int MAX_RESPONSE_BYTES = 8 * 1024 * 1024;
-
     private final List<String> endpoints;
-    private final SSLSocketFactory sockets;
-    private final Optional<String> token;
+    private final ApiTransport transport;
     private int preferred;
     private Duration readTimeout = READ_TIMEOUT;
 
     /** @param token bearer token of a saved sign-in */
     AdminClient(ConnectionSettings settings, Optional<String> token) throws CliException {
         this.endpoints = settings.endpoints();
-        this.sockets = sockets(settings);
-        this.token = token;
+        this.transport = new ApiTransport(settings, token);
     }
 
     /** From now on, waits long enough for operations whose time grows with the data, such as backups. */
@@ -84,42 +65,17 @@ final class AdminClient {
     /** Calls an operation that changes something. The caller closes {@code body}. */
     JsonNode send(AdminOperation operation, RequestBody body, Object... pathValues) throws CliException {
         HttpMethod method = operation.method();
-        return change(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null);
-    }
-
-    /** A sealed node has done nothing, so the change can go to the next one. */
-    private JsonNode change(String method, String path, @Nullable RequestBody body) throws CliException {
-        for (int attempts = 1; ; attempts++) {
-            try {
-                return exchange(method, path, body).document();
-            } catch (CliException e) {
-                if (!e.hasKind("sealed") || attempts == endpoints.size()) {
-                    throw e;
-                }
-                preferred = (preferred + 1) % endpoints.size();
-            }
-        }
+        return exchange(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null, ApiReply::document);
     }
 
     /** Calls a DELETE operation whose path is followed by a query. */
     JsonNode delete(String path) throws CliException {
-        return change("DELETE", path, null);
+        return exchange("DELETE", path, null, ApiReply::document);
     }
 
     /** @param path from {@link AdminOperation#pathWith}, optionally followed by a query */
     JsonNode get(String path) throws CliException {
-        int attempts = 1;
-        while (true) {
-            try {
-                return exchange("GET", path, null).document();
-            } catch (CliException e) {
-                if (e.exitCode() != ExitCode.UNAVAILABLE || attempts == endpoints.size()) {
-                    throw e;
-                }
-                attempts++;
-                preferred = (preferred + 1) % endpoints.size();
-            }
-        }
+        return exchange("GET", path, null, ApiReply::document);
     }
 
     /** As {@link #get}, for one of many requests in a row: waits while the node limits their rate. */
@@ -156,156 +112,109 @@ final class AdminClient {
     /** The same with request fields. The caller closes {@code body}. */
     ApiReply fetch(AdminOperation operation, RequestBody body) throws CliException {
         HttpMethod method = operation.method();
-        return exchange(method.name(), operation.pathWith(), method.hasBody() ? body : null);
+        return exchange(method.name(), operation.pathWith(), method.hasBody() ? body : null, reply -> reply);
     }
 
-    private ApiReply exchange(String method, String path, @Nullable RequestBody body) throws CliException {
-        byte[] bytes = body == null ? new byte[0] : body.bytes();
-        String endpoint = endpoints.get(preferred);
+    /** Turns a response into the result of a call. */
+    private interface ReplyReader<T> {
+        T read(ApiReply reply) throws CliException;
+    }
+
+    private <T> T exchange(String method, String path, @Nullable RequestBody body, ReplyReader<T> reader)
+            throws CliException {
+        Request request = new Request(method, path, body == null ? new byte[0] : body.bytes(), readTimeout);
         try {
-            HttpsURLConnection connection = connect(method, path, bytes.length);
-            endpoint = endpoints.get(preferred);
-            if (body != null) {
-                try (OutputStream out = connection.getOutputStream()) {
-                    out.write(bytes);
-                }
-            }
-            return withExplanation(answer(connection, endpoint), path);
-        } catch (SSLException e) {
-            throw tlsFailed(endpoint, e);
-        } catch (IOException e) {
-            requireAcceptedCertificate(endpoint);
-            throw new CliException(
-                    ExitCode.UNAVAILABLE,
-                    endpoint + " did not respond: " + PlainText.of(String.valueOf(e.getMessage()))
-                            + (method.equals("GET")
-                                    ? ""
-                                    : "; the change may or may not have been made, so check before you retry"));
+            return atAnyNode(request, reader);
         } finally {
-            Arrays.fill(bytes, (byte) 0);
+            Arrays.fill(request.body(), (byte) 0);
         }
     }
 
-    /** Connects to the first reachable node, starting with the preferred one. Does not send the request yet. */
-    private HttpsURLConnection connect(String method, String path, int bodyBytes) throws CliException {
-        String reason = "";
-        for (int i = 0; i < endpoints.size(); i++) {
+    /** Starts with the preferred node. If none can serve the request, the failure has the reason of each. */
+    private <T> T atAnyNode(Request request, ReplyReader<T> reader) throws CliException {
+        List<String> reasons = new ArrayList<>();
+        CliException refusal = null;
+        while (reasons.size() < endpoints.size()) {
             String endpoint = endpoints.get(preferred);
             try {
-                HttpsURLConnection connection = open(endpoint + path);
-                connection.setRequestMethod(method);
-                if (!method.equals("GET")) {
-                    connection.setRequestProperty("Content-Type", "application/json");
+                return reader.read(atNode(endpoint, request));
+            } catch (NoAnswerException e) {
+                reasons.add(endpoint + " (" + e.getMessage() + ")");
+            } catch (CliException e) {
+                // A sealed node has done nothing, so even a change can go to the next one.
+                boolean mayMoveOn = request.changes() ? e.hasKind("sealed") : e.exitCode() == ExitCode.UNAVAILABLE;
+                if (!mayMoveOn || endpoints.size() == 1) {
+                    throw e;
                 }
-                if (bodyBytes > 0) {
-                    connection.setDoOutput(true);
-                    // Streaming mode disables the automatic retry of HttpURLConnection.
-                    connection.setFixedLengthStreamingMode(bodyBytes);
+                refusal = e;
+                reasons.add(endpoint + " (" + e.getMessage() + ")");
+            }
+            preferred = (preferred + 1) % endpoints.size();
+        }
+        String list = String.join(", ", reasons);
+        throw refusal != null
+                ? refusal.withMessage("no node can serve the request: " + list)
+                : new CliException(
+                        ExitCode.UNAVAILABLE,
+                        "cannot reach any node at " + list
+                                + "; check that the nodes are running, or use --endpoint to specify one that is");
+    }
+
+    /** @throws NoAnswerException only if the request has certainly changed nothing */
+    private ApiReply atNode(String endpoint, Request request) throws CliException, NoAnswerException {
+        String key = UUID.randomUUID().toString();
+        for (int connections = 1; ; connections++) {
+            try {
+                return transport.exchange(endpoint, request, request.changes() ? idempotency(key, 1) : Map.of());
+            } catch (NoAnswerException e) {
+                if (request.changes() && e.wasSent()) {
+                    Optional<ApiReply> reply = e.isBroken() ? lostReply(endpoint, request, key) : Optional.empty();
+                    return reply.orElseThrow(() -> new CliException(
+                            ExitCode.UNAVAILABLE,
+                            endpoint + " did not respond: " + e.getMessage()
+                                    + "; the change may or may not have been made, so check before you retry"));
                 }
-                connection.connect();
-                return connection;
-            } catch (SSLException e) {
-                throw tlsFailed(endpoint, e);
-            } catch (ConnectException e) {
-                reason = PlainText.of(String.valueOf(e.getMessage()));
-                preferred = (preferred + 1) % endpoints.size();
-            } catch (IOException e) {
-                requireAcceptedCertificate(endpoint);
-                reason = PlainText.of(String.valueOf(e.getMessage()));
-                preferred = (preferred + 1) % endpoints.size();
+                if (!e.isBroken() || connections == MAX_CONNECTIONS) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
             }
         }
-        throw new CliException(
-                ExitCode.UNAVAILABLE,
-                "cannot reach any node at " + String.join(", ", endpoints) + " (" + reason
-                        + "); use --endpoint to specify a running node");
     }
 
     /**
-     * In TLS 1.3 a client only learns that its certificate was rejected when it reads. If it writes first, it sees a
-     * closed connection without a reason. This method therefore connects again and only reads.
+     * Asks for the response to a change again, and waits while the node is still working on it. A node never executes
+     * such a repetition: after a restart, it could not know whether it has made the change before.
+     *
+     * @return empty if the outcome remains unknown
      */
-    private void requireAcceptedCertificate(String endpoint) throws CliException {
-        URI address = URI.create(endpoint);
-        try (Socket socket = sockets.createSocket()) {
-            socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), ALERT_MILLIS);
-            socket.setSoTimeout(ALERT_MILLIS);
-            int unexpected = socket.getInputStream().read();
-            if (unexpected >= 0) {
-                throw new CliException(
-                        ExitCode.UNAVAILABLE, endpoint + " sent data before the request; it is not a Craton HSM node");
+    private Optional<ApiReply> lostReply(String endpoint, Request request, String key) {
+        long start = System.nanoTime();
+        int connections = 1;
+        for (int attempt = 2; System.nanoTime() - start < request.timeout().toNanos(); attempt++) {
+            try {
+                ApiReply reply = transport.exchange(endpoint, request, idempotency(key, attempt));
+                if (reply.hasHeader("Idempotency-Replayed")) {
+                    return Optional.of(reply);
+                }
+                if (!reply.hasHeader("Retry-After")) {
+                    break;
+                }
+                LockSupport.parkNanos(LIMITED_DELAY.toNanos());
+            } catch (NoAnswerException e) {
+                if (!e.isBroken() || ++connections == MAX_CONNECTIONS) {
+                    break;
+                }
+                LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
+            } catch (CliException e) {
+                // A refusal of the repetition says nothing about the first attempt, which the caller reports.
+                break;
             }
-        } catch (SSLException e) {
-            throw tlsFailed(endpoint, e);
-        } catch (IOException e) {
-            // Timeout or unreachable: the certificate was not the problem.
-            return;
         }
+        return Optional.empty();
     }
 
-    private static CliException tlsFailed(String endpoint, SSLException failure) {
-        if (failure.getCause() instanceof EOFException || failure.getCause() instanceof SocketException) {
-            // No alert: the node is stopping or starting, and has not rejected anything.
-            return new CliException(ExitCode.UNAVAILABLE, endpoint + " closed the connection");
-        }
-        return new CliException(
-                ExitCode.DENIED,
-                "TLS connection to " + endpoint + " failed: " + PlainText.of(String.valueOf(failure.getMessage()))
-                        + "; check --ca, --certificate and the issuers of both. Your certificate may also be revoked,"
-                        + " expired or not enrolled yet: see 'operator certificate list' or the node's log");
-    }
-
-    private HttpsURLConnection open(String address) throws IOException {
-        HttpsURLConnection connection =
-                (HttpsURLConnection) URI.create(address).toURL().openConnection(Proxy.NO_PROXY);
-        connection.setSSLSocketFactory(sockets);
-        connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
-        connection.setReadTimeout((int) readTimeout.toMillis());
-        connection.setInstanceFollowRedirects(false);
-        connection.setUseCaches(false);
-        connection.setRequestProperty("Accept", "application/json, application/problem+json");
-        token.ifPresent(text -> connection.setRequestProperty("Authorization", "Bearer " + text));
-        return connection;
-    }
-
-    /** In streaming mode, HttpURLConnection discards the body of a response with status 401. */
-    private static ApiReply withExplanation(ApiReply reply, String path) throws CliException {
-        if (reply.isBare(HttpURLConnection.HTTP_UNAUTHORIZED)) {
-            throw ApiErrors.notSignedIn(path.startsWith(AdminOperation.SIGN_IN_PASSWORD.path()));
-        }
-        return reply;
-    }
-
-    private static ApiReply answer(HttpURLConnection connection, String endpoint) throws IOException, CliException {
-        int status = connection.getResponseCode();
-        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
-            if (bytes.length > MAX_RESPONSE_BYTES) {
-                throw new CliException(
-                        ExitCode.FAILED, endpoint + " sent a response of more than " + MAX_RESPONSE_BYTES + " bytes");
-            }
-            return new ApiReply(endpoint, status, bytes);
-        }
-    }
-
-    static SSLSocketFactory sockets(ConnectionSettings settings) throws CliException {
-        try {
-            KeyManager[] keys = settings.key().isPresent()
-                    ? new KeyManager[] {OperatorKey.read(settings.key().get())}
-                    : new KeyManager[0];
-            KeyStore authorities = KeyStore.getInstance("PKCS12");
-            authorities.load(null, null);
-            int number = 0;
-            for (X509Certificate authority : PemFiles.certificates(settings.authorities())) {
-                authorities.setCertificateEntry("ca-" + number++, authority);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(authorities);
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
-        } catch (TlsFilesException | GeneralSecurityException | IOException e) {
-            throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));
-        }
+    private static Map<String, String> idempotency(String key, int attempt) {
+        return Map.of("Idempotency-Key", key, "Idempotency-Attempt", Integer.toString(attempt));
     }
 }

@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.cli;
 
+import java.util.Set;
+import java.util.Objects;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.ops.program.ExitCode;
@@ -13,8 +16,11 @@ final class ApiReply {
     private final String endpoint;
     private final int status;
     private final byte[] body;
+    private final List<String> headerNames;
 
-    ApiReply(String endpoint, int status, byte[] body) {
+    /** @param headerNames may contain null, as HttpURLConnection has it for the status line */
+    ApiReply(String endpoint, int status, byte[] body, Set<String> headerNames) {
+        this.headerNames = headerNames.stream().filter(Objects::nonNull).toList();
         this.endpoint = endpoint;
         this.status = status;
         this.body = body;
@@ -29,6 +35,10 @@ final class ApiReply {
     /** Whether the response has this status and no body. */
     boolean isBare(int expected) {
         return status == expected && body.length == 0;
+    }
+
+    boolean hasHeader(String name) {
+        return headerNames.stream().anyMatch(name::equalsIgnoreCase);
     }
 
     /** The ID of the approval request, if the change waits for one. */

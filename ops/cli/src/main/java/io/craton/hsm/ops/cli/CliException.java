@@ -21,6 +21,11 @@ public final class CliException extends Exception {
         this.kind = kind;
     }
 
+    /** The same failure in other words. */
+    CliException withMessage(String message) {
+        return new CliException(exitCode, message, kind);
+    }
+
     /** Whether the API returned this problem type. */
     boolean hasKind(String expected) {
         return kind.equals(expected);

@@ -79,7 +79,7 @@ record ConnectionReport(String text, Optional<String> failure) {
             throws IOException, CliException {
         plain.setSoTimeout(TIMEOUT_MILLIS);
         try (SSLSocket socket =
-                (SSLSocket) AdminClient.sockets(settings).createSocket(plain, host, plain.getPort(), true)) {
+                (SSLSocket) ApiTransport.sockets(settings).createSocket(plain, host, plain.getPort(), true)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);

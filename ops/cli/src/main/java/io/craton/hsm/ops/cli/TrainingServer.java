@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.cli;
 
+import java.util.function.Function;
+import java.util.List;
+import java.util.ArrayList;
 import io.craton.hsm.core.tls.PemFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,9 +37,17 @@ final class TrainingServer implements AutoCloseable {
             """;
 
     private final SSLServerSocket listener;
+    private final Function<List<String>, String> responses;
 
     /** @param key of the server, which accepts only clients with a certificate of the same {@code authority} */
     TrainingServer(ConnectionSettings.ClientKey key, Path authority) throws IOException, GeneralSecurityException {
+        this(key, authority, _ -> response(""));
+    }
+
+    /** @param responses gives the text to send for the head of a request, after which the connection is closed */
+    TrainingServer(ConnectionSettings.ClientKey key, Path authority, Function<List<String>, String> responses)
+            throws IOException, GeneralSecurityException {
+        this.responses = responses;
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setCertificateEntry("ca", PemFiles.certificates(authority).getFirst());
@@ -71,12 +82,14 @@ final class TrainingServer implements AutoCloseable {
         }
     }
 
-    private static void answer(Socket client) throws IOException {
+    private void answer(Socket client) throws IOException {
         client.setSoTimeout(TIMEOUT_MILLIS);
         BufferedReader request =
                 new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
         long bodyBytes = 0;
+        List<String> head = new ArrayList<>();
         for (String line = request.readLine(); line != null && !line.isEmpty(); line = request.readLine()) {
+            head.add(line);
             if (line.startsWith(LENGTH)) {
                 bodyBytes = Long.parseLong(line.substring(LENGTH.length()));
             }
@@ -84,9 +97,13 @@ final class TrainingServer implements AutoCloseable {
         if (request.skip(bodyBytes) < bodyBytes) {
             return;
         }
-        String response = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n" + LENGTH
+        client.getOutputStream().write(responses.apply(head).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** @param headers further header lines, each with its line break */
+    static String response(String headers) {
+        return "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n" + headers + LENGTH
                 + STATUS.length() + "\r\n\r\n" + STATUS;
-        client.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override
