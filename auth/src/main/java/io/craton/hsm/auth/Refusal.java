@@ -1,14 +1,14 @@
 package io.craton.hsm.auth;
 
 /**
- * The reason for a refused sign-in, for the log. The user always sees {@link #MESSAGE}, so that failed attempts reveal
+ * The reason for a refused sign-in, for the log. The user sees only {@link #message}, so that failed attempts reveal
  * nothing.
  *
  * @param detail must contain no secrets; control characters are replaced, and it is truncated to {@value
  *     #MAX_DETAIL_CHARS} characters
  */
 public record Refusal(Reason reason, String detail) {
-    /** The only message that the user sees. */
+    /** What the user sees, unless their certificate was refused. */
     public static final String MESSAGE =
             "Sign-in failed. Check what you entered; if it is right, ask your security officer.";
 
@@ -45,6 +45,14 @@ public record Refusal(Reason reason, String detail) {
 
     public Refusal {
         detail = printable(detail);
+    }
+
+    /** What the user sees. The holder of a certificate has entered nothing that they could check. */
+    public String message() {
+        return reason == Reason.CERTIFICATE_REFUSED
+                ? "Sign-in failed: your certificate is not accepted. It may have expired or been withdrawn."
+                        + " Ask your security officer for a new one."
+                : MESSAGE;
     }
 
     /** Makes untrusted text safe to show in a log or on a page. */

@@ -14,7 +14,7 @@ public sealed interface SignIn {
     record Refused(Refusal refusal) implements SignIn {
         /** The only message that the user sees. */
         public String message() {
-            return Refusal.MESSAGE;
+            return refusal.message();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway;
 
+import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.StageClock;
@@ -101,7 +102,7 @@ final class Connection implements Runnable {
             LOG.trace("connection closed by this node", e);
         } catch (SSLException e) {
             service.counters().handshakesRefused.increment();
-            service.refusals().log(client.origin(), String.valueOf(e.getMessage()));
+            service.refusals().log(client.origin(), TlsFailure.describe(e));
         } catch (IOException e) {
             LOG.debug("connection lost: {}", e.getMessage());
         } catch (RuntimeException e) {

@@ -25,6 +25,14 @@ public record ClusterLevel(int level) {
         }
     }
 
+    /** The next step for an operator who needs a feature that this level lacks, as a clause. */
+    public String advice() {
+        // A node that knows no level has not heard from the cluster, so an upgrade would not help.
+        return level == 0
+                ? "this node is still starting or joining; try again when it serves, or use another node"
+                : "the cluster's feature level is too low; run 'craton-admin cluster upgrade' first";
+    }
+
     /** The cluster's level was raised to {@code level}. */
     public record Raised(int level) {}
 

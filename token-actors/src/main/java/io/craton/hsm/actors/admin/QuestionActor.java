@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -42,14 +41,14 @@ public final class QuestionActor implements NodeQuestions {
     private final NodeSystem system;
     private final Supplier<List<NodeAnswer>> lastKnown;
     private final String name;
-    private final BooleanSupplier isEnabled;
+    private final Supplier<ClusterLevel> level;
 
     private QuestionActor(
-            NodeSystem system, String name, Supplier<List<NodeAnswer>> lastKnown, BooleanSupplier isEnabled) {
+            NodeSystem system, String name, Supplier<List<NodeAnswer>> lastKnown, Supplier<ClusterLevel> level) {
         this.system = system;
         this.name = name;
         this.lastKnown = lastKnown;
-        this.isEnabled = isEnabled;
+        this.level = level;
     }
 
     /**
@@ -63,7 +62,7 @@ public final class QuestionActor implements NodeQuestions {
             Supplier<ClusterLevel> level,
             Function<Octets, CompletableFuture<Octets>> answers) {
         spawn(system, ACTOR_NAME, answers);
-        return new QuestionActor(system, ACTOR_NAME, lastKnown, () -> Feature.NODE_QUESTIONS.isIn(level.get()));
+        return new QuestionActor(system, ACTOR_NAME, lastKnown, level);
     }
 
     /**
@@ -72,7 +71,7 @@ public final class QuestionActor implements NodeQuestions {
      */
     public static NodeQuestions startForUpgrade(NodeSystem system, String name, Octets answer) {
         spawn(system, name, _ -> CompletableFuture.completedFuture(answer));
-        return new QuestionActor(system, name, List::of, () -> true);
+        return new QuestionActor(system, name, List::of, () -> new ClusterLevel(Feature.NODE_QUESTIONS.level()));
     }
 
     private static void spawn(NodeSystem system, String name, Function<Octets, CompletableFuture<Octets>> answers) {
@@ -108,8 +107,8 @@ public final class QuestionActor implements NodeQuestions {
 
     @Override
     public CompletableFuture<Octets> ask(String node, Octets question, Duration timeout) {
-        if (!isEnabled.getAsBoolean()) {
-            return CompletableFuture.failedFuture(new IllegalStateException("run 'cluster upgrade' first"));
+        if (!Feature.NODE_QUESTIONS.isIn(level.get())) {
+            return CompletableFuture.failedFuture(new IllegalStateException(level.get().advice()));
         }
         boolean isSilent =
                 lastKnown.get().stream().anyMatch(it -> it.node().equals(node) && it instanceof NodeAnswer.Silent);

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.system;
 
+import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.core.tls.RenewableTls;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -64,7 +65,7 @@ final class NodeTlsEngines implements SSLEngineProvider {
     }
 
     private void report(SSLException refusal) {
-        String reason = String.valueOf(refusal.getMessage());
+        String reason = TlsFailure.describe(refusal);
         if (!reason.equals(reported)) {
             reported = reason;
             LOG.warn("a connection on the actor port was refused: {}", reason);

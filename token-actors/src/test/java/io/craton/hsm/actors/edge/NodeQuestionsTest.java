@@ -53,6 +53,8 @@ class NodeQuestionsTest {
                         .join())
                 .hasCauseInstanceOf(TimeoutException.class);
         level.set(new ClusterLevel(Feature.NODE_QUESTIONS.level() - 1));
-        assertThatThrownBy(() -> ask(first, "n2", "01")).hasRootCauseMessage("run 'cluster upgrade' first");
+        assertThatThrownBy(() -> ask(first, "n2", "01")).hasMessageContaining("cluster upgrade");
+        level.set(ClusterLevel.NONE);
+        assertThatThrownBy(() -> ask(first, "n2", "01")).hasMessageContaining("joining").hasMessageNotContaining("upgrade");
     }
 }

@@ -70,7 +70,7 @@ final class ClusterKeyResource {
                                 AdminOperation.CLUSTER_KEY_BEGIN,
                                 Nothing.class,
                                 Keys.class,
-                                _ -> ask(ClusterKeyResource::begin))
+                                _ -> ask(this::begin))
                         .describedAs(_ -> "Generate a new cluster key and send it to all nodes"),
                 new Route<>(
                                 AdminOperation.CLUSTER_KEY_ACTIVATE,
@@ -103,8 +103,8 @@ final class ClusterKeyResource {
         }
     }
 
-    private static RouteResult<Keys> begin(KeyReplacement replacement) throws UnavailableException {
-        return replacement.isPossible() ? after(replacement.begin(), replacement) : RouteResult.upgradeRequired();
+    private RouteResult<Keys> begin(KeyReplacement replacement) throws UnavailableException {
+        return replacement.isPossible() ? after(replacement.begin(), replacement) : RouteResult.upgradeRequired(node);
     }
 
     private static RouteResult<Keys> after(Decision decision, KeyReplacement replacement) throws UnavailableException {

@@ -78,9 +78,7 @@ final class KeyLimitResource {
                 call,
                 access -> access.object(call.parameter("key")).then(key -> {
                     if (!access.admin().keyLimits().isAvailable()) {
-                        return RouteResult.refused(
-                                ProblemKind.REFUSED,
-                                "The cluster's feature level does not support usage limits. Run 'craton-admin cluster upgrade' first.");
+                        return RouteResult.upgradeRequired(node);
                     }
                     if (key.attributes()
                                     .objectClass()

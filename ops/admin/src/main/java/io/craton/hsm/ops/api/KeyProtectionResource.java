@@ -108,7 +108,7 @@ final class KeyProtectionResource {
                                 Protection.class,
                                 call -> checked(
                                         call.request(),
-                                        it -> ask(node, service -> usable(service, it.method()))
+                                        it -> ask(node, service -> usable(node, service, it.method()))
                                                 .then(_ -> ask(node, service -> protect(service, it, call.request())))))
                         .describedBy(
                                 call -> checked(call.request(), it -> RouteResult.of(ChangeSummary.of(words(it))))));
@@ -178,9 +178,9 @@ final class KeyProtectionResource {
     }
 
     /** Refuses a method that the cluster or this node cannot use. */
-    static RouteResult<Route.Done> usable(KeyProtectionService service, ProtectionMethod method) {
+    static RouteResult<Route.Done> usable(NodeAccess node, KeyProtectionService service, ProtectionMethod method) {
         if (!service.isPossible()) {
-            return RouteResult.upgradeRequired();
+            return RouteResult.upgradeRequired(node);
         }
         Optional<String> obstacle = service.obstacle(method);
         if (obstacle.isPresent()) {

@@ -137,11 +137,6 @@ final class KeyStateResource {
 
     private static Problem problem(Fault fault, KeyState to) {
         return switch (fault) {
-            case FUNCTION_NOT_SUPPORTED ->
-                Problem.of(
-                        fault,
-                        "Key states require cluster feature level " + Feature.KEY_STATES.level()
-                                + ". To raise the level, run 'craton-admin cluster upgrade'.");
             case OBJECT_HANDLE_INVALID -> Problem.of(fault, "There is no such key.");
             case KEY_HANDLE_INVALID -> Problem.of(fault, "This object is not a key.");
             case ACTION_PROHIBITED ->

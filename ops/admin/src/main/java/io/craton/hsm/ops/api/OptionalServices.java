@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -22,11 +23,9 @@ final class OptionalServices {
         try {
             return node.approvals()
                     .map(next)
-                    .orElseGet(() -> RouteResult.refused(
-                            ProblemKind.UNAVAILABLE,
-                            "Approvals are unavailable: this node is starting, or the cluster is below feature level "
-                                    + Feature.APPROVALS.level()
-                                    + ". To raise the level, run 'craton-admin cluster upgrade'."));
+                    .orElseGet(() -> Feature.APPROVALS.isIn(new ClusterLevel(node.self().levels().cluster()))
+                            ? ServingNode.unavailable()
+                            : RouteResult.upgradeRequired(node));
         } catch (OperatorStateUnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "Approvals are unavailable: " + e.getMessage() + ".");
         }

@@ -33,9 +33,7 @@ public record Problem(
 
     /** The problem for a token's fault. */
     public static Problem of(Fault fault) {
-        ProblemKind kind = ProblemKind.of(fault);
-        return new Problem(
-                typeOf(kind), kind.title(), kind.status(), "The token returned " + fault + ".", null, fault.name());
+        return of(fault, FaultText.of(fault));
     }
 
     /** The problem for a token's fault, with a more specific message. */

@@ -122,10 +122,7 @@ final class RecoveryResource {
             case SESSION_EXISTS -> "Applications have sessions open with this token; close or evict them first.";
             case ARGUMENTS_BAD -> "The serial number does not match the token in this slot.";
             case ACTION_PROHIBITED -> "Another request has just changed the token in this slot. Try again.";
-            case FUNCTION_NOT_SUPPORTED ->
-                "This operation requires cluster feature level " + Feature.TOKEN_RECOVERY.level()
-                        + ". To raise the level, run 'craton-admin cluster upgrade'.";
-            default -> "The token returned " + fault + ".";
+            default -> FaultText.of(fault);
         };
     }
 }

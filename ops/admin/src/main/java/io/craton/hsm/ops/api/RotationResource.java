@@ -111,7 +111,7 @@ final class RotationResource {
         return node.rotation()
                 .map(service -> service.isAvailable()
                         ? RouteResult.of(service)
-                        : RouteResult.<RotationService>upgradeRequired())
+                        : RouteResult.<RotationService>upgradeRequired(node))
                 .orElseGet(ServingNode::unavailable);
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -44,11 +45,12 @@ public sealed interface RouteResult<R> {
         return new Refused<>(Problem.of(kind, detail));
     }
 
-    /** Refuses an operation whose feature is above the cluster's level. */
-    static <R> RouteResult<R> upgradeRequired() {
+    /** Refuses an operation whose feature is above the level that the node knows. */
+    static <R> RouteResult<R> upgradeRequired(NodeAccess node) {
+        ClusterLevel known = new ClusterLevel(node.self().levels().cluster());
         return refused(
-                ProblemKind.CONFLICT,
-                "The cluster's feature level does not support this. Run 'craton-admin cluster upgrade' first.");
+                known.equals(ClusterLevel.NONE) ? ProblemKind.UNAVAILABLE : ProblemKind.CONFLICT,
+                "This is not available: " + known.advice() + ".");
     }
 
     static <T, R> RouteResult<R> of(Outcome<T> outcome, Function<? super T, ? extends R> view) {

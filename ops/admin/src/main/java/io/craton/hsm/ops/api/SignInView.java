@@ -39,8 +39,8 @@ record SignInView(
             }
             case SignIn.SecondFactorNeeded(SessionToken pending) -> nextStep("code-needed", pending);
             case SignIn.EnrolmentNeeded(SessionToken pending) -> nextStep("enrolment-needed", pending);
-            case SignIn.Refused(Refusal(Refusal.Reason reason, String _)) ->
-                switch (reason) {
+            case SignIn.Refused(Refusal refusal) ->
+                switch (refusal.reason()) {
                     case PENDING -> RouteResult.of(new SignInView("waiting", null, null, null));
                     case ASKED_TOO_OFTEN -> RouteResult.of(new SignInView("slow-down", null, null, null));
                     case WRONG_CREDENTIALS,
@@ -53,7 +53,7 @@ record SignInView(
                             NO_ROLE,
                             LOCKED_OUT,
                             NO_SECOND_FACTOR,
-                            PROVIDER_UNAVAILABLE -> refused();
+                            PROVIDER_UNAVAILABLE -> RouteResult.refused(ProblemKind.NOT_SIGNED_IN, refusal.message());
                 };
         };
     }

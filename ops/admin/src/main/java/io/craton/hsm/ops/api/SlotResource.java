@@ -112,7 +112,7 @@ final class SlotResource {
         return switch (fault) {
             case SESSION_EXISTS -> "Applications have sessions open with this token; close or evict them first.";
             case PIN_INCORRECT -> "The token is already initialised, and the SO PIN is incorrect.";
-            default -> "The token returned " + fault + ".";
+            default -> FaultText.of(fault);
         };
     }
 

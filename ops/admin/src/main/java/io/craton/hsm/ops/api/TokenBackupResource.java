@@ -93,7 +93,7 @@ final class TokenBackupResource {
     /** The service, if the cluster's level has it. */
     static RouteResult<TokenBackups> service(NodeAccess node) {
         return ServingNode.admin(
-                node, _ -> node.tokenBackups().map(RouteResult::of).orElseGet(RouteResult::upgradeRequired));
+                node, _ -> node.tokenBackups().map(RouteResult::of).orElseGet(() -> RouteResult.upgradeRequired(node)));
     }
 
     private static String describe(TokenWords token, TokenBackupRequest request) {
@@ -215,7 +215,7 @@ final class TokenBackupResource {
 
     private static RouteResult<Outcome.Unit> checked(String pin, Outcome<Outcome.Unit> login) {
         return login instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
-                ? new RouteResult.Refused<>(Problem.of(fault, "The login with the " + pin + " failed: " + fault + "."))
+                ? new RouteResult.Refused<>(Problem.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault)))
                 : RouteResult.of(Outcome.Unit.UNIT);
     }
 

@@ -285,7 +285,7 @@ public final class AttestationService {
     private void requireLevel() throws AttestationException {
         if (!Feature.KEY_ATTESTATION.isIn(level.get())) {
             throw new AttestationException(
-                    "the cluster's feature level does not support attestation; run 'craton-admin cluster upgrade' first");
+                    "attestation is not available: " + level.get().advice());
         }
     }
 }

@@ -208,7 +208,7 @@ final class SignInSteps {
                     enrol(context, service, pending);
                 }
             }
-            case SignIn.Refused _ -> Response.html(context, methods(context, service, Optional.of(Refusal.MESSAGE)));
+            case SignIn.Refused refused -> Response.html(context, methods(context, service, Optional.of(refused.message())));
         }
     }
 

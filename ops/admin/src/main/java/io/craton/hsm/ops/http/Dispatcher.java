@@ -73,15 +73,17 @@ final class Dispatcher {
                 .with("Retry-After", "1");
     }
 
-    /** Only the holder of a valid certificate learns that a code is missing. */
+    /** The caller has shown a certificate or a sign-in token. Only the holder of a valid one learns what it lacks. */
     private static Problem notSignedIn(Refusal refusal) {
-        if (refusal.reason() == Refusal.Reason.PROVIDER_UNAVAILABLE) {
+        return switch (refusal.reason()) {
             // The sign-in may be valid, so the caller should ask another node and not sign in again.
-            return Problem.of(ProblemKind.UNAVAILABLE, "This node cannot check sign-ins at the moment.");
-        }
-        return refusal.reason() == Refusal.Reason.NO_SECOND_FACTOR
-                ? Problem.of(ProblemKind.CODE_NEEDED, "Sign in with the certificate and a one-time code.")
-                : Problem.of(ProblemKind.NOT_SIGNED_IN, Refusal.MESSAGE);
+            case PROVIDER_UNAVAILABLE ->
+                Problem.of(ProblemKind.UNAVAILABLE, "This node cannot check sign-ins at the moment. Try another node.");
+            case NO_SECOND_FACTOR -> Problem.of(ProblemKind.CODE_NEEDED, "Sign in with the certificate and a one-time code.");
+            case CERTIFICATE_REFUSED -> Problem.of(ProblemKind.NOT_SIGNED_IN, refusal.message());
+            case NO_ROLE -> Problem.of(ProblemKind.NOT_SIGNED_IN, "Your certificate has no role. Ask your security officer for one.");
+            default -> Problem.of(ProblemKind.NOT_SIGNED_IN, "Your sign-in has ended or is not valid. Sign in again.");
+        };
     }
 
     /** The ID is no secret. A node whose entropy source has failed must still show its status, alerts and metrics. */

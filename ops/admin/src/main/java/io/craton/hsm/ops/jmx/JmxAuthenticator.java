@@ -65,7 +65,7 @@ final class JmxAuthenticator implements JMXAuthenticator {
             case CallerGate.Decision.Known(Operator operator) -> operator;
             case CallerGate.Decision.Refused(Refusal refusal) -> {
                 CallGuard.CALLS.info("refused a JMX client: {}, {}", refusal.reason(), refusal.detail());
-                throw new SecurityException("not signed in");
+                throw new SecurityException("not signed in: your certificate is not enough; ask your security officer");
             }
             case CallerGate.Decision.Anonymous _ -> throw new SecurityException("not signed in: " + CREDENTIALS_FORMAT);
         };
@@ -140,7 +140,7 @@ final class JmxAuthenticator implements JMXAuthenticator {
                 pending.close();
                 throw new SecurityException(Refusal.MESSAGE);
             }
-            case SignIn.Refused _ -> throw new SecurityException(Refusal.MESSAGE);
+            case SignIn.Refused refused -> throw new SecurityException(refused.message());
         };
     }
 

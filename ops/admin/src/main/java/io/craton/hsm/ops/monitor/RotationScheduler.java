@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.ops.api.FaultText;
 import io.craton.hsm.actors.admin.DueRotation;
 import io.craton.hsm.actors.admin.KeySummary;
 import io.craton.hsm.actors.edge.RotationService;
@@ -200,7 +201,7 @@ public final class RotationScheduler {
                 }
             }
             case Reply.Failed<TokenReply.Versions>(Fault fault) -> {
-                failures.put(job, new Failure("The last attempt failed with " + fault + ".", nanos));
+                failures.put(job, new Failure("The last attempt failed. " + FaultText.of(fault), nanos));
                 // The change may have been made.
                 audit(act, fault.name());
             }

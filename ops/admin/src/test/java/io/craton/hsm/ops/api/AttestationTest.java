@@ -223,6 +223,9 @@ class AttestationTest {
         attestation.level.set(new ClusterLevel(Feature.KEY_ATTESTATION.level() - 1));
         assertThat(refusal(attest(key))).contains("cluster upgrade");
         assertThatThrownBy(() -> attestation.service.request(SIGNER)).hasMessageContaining("cluster upgrade");
+
+        attestation.level.set(ClusterLevel.NONE);
+        assertThat(refusal(attest(key))).contains("starting or joining").doesNotContain("upgrade");
     }
 
     @Test

@@ -132,7 +132,9 @@ class DispatcherTest {
         caller = new Decision.Refused(new Refusal(Refusal.Reason.CERTIFICATE_REFUSED, "revoked"));
         ApiResponse refused = post("{}");
         assertProblem(refused, 401, "not-signed-in");
-        assertThat(new String(refused.body(), UTF_8)).doesNotContain("revoked");
+        assertThat(new String(refused.body(), UTF_8))
+                .contains("your certificate is not accepted", "Ask your security officer")
+                .doesNotContain("revoked", "what you entered");
     }
 
     @Test

@@ -26,7 +26,7 @@ final class ApiErrors {
                 wasSignIn
                         ? "Sign-in failed. Check what you entered; if it is right, ask your security officer."
                         : "Your sign-in has ended, or your certificate was refused or needs a one-time code."
-                                + advice(kind),
+                                + " Run 'craton-admin login', which says which.",
                 kind);
     }
 

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
@@ -104,7 +105,7 @@ final class ApiTransport {
         String message = PlainText.of(String.valueOf(failure.getMessage()));
         return switch (failure) {
             case UnknownHostException _ -> new NoAnswerException("unknown host name", wasSent, false);
-            case ConnectException _, SocketTimeoutException _ -> new NoAnswerException(message, wasSent, false);
+            case ConnectException _, NoRouteToHostException _, SocketTimeoutException _ -> new NoAnswerException(message, wasSent, false);
             case SSLException tls -> {
                 requireNoAlert(endpoint, tls);
                 yield new NoAnswerException("the connection was closed", wasSent, true);

@@ -152,7 +152,7 @@ final class ApplicationCommands {
             print(list, () -> ApplicationText.table(list));
             if (!list.path("replicated").asBoolean()) {
                 note(
-                        "These are the entries of this node's configuration file. To manage applications at runtime, run 'craton-admin cluster upgrade'.");
+                        "These are the entries of this node's configuration file. Unless the node is starting or joining, run 'craton-admin cluster upgrade' to manage applications at runtime.");
             }
             return ExitCode.OK;
         }

@@ -141,8 +141,9 @@ public final class ApplicationService implements AutoCloseable {
                 ? ApplicationMachine.decide(registry, command, author)
                 : new Decision.Refused(
                         ApplicationMachine.Reason.CONFLICT,
-                        "Applications are read from the configuration files until the cluster is at level "
-                                + Feature.APPLICATION_REGISTRY.level() + ". Run 'craton-admin cluster upgrade'.");
+                        "Applications are still read from the configuration files. If this node is starting or joining, try"
+                                + " again when it serves. If the cluster is below feature level "
+                                + Feature.APPLICATION_REGISTRY.level() + ", run 'craton-admin cluster upgrade'.");
     }
 
     /** Commits a change, and waits until every node has put it into effect or has had the time to. */
