@@ -1,24 +1,20 @@
 package io.craton.hsm.core.tls;
 
-import javax.crypto.BadPaddingException;
-import javax.crypto.ShortBufferException;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /** Explains in a log why a TLS connection from a client has failed. The JDK's own messages often do not. */
 public final class TlsFailure {
+    private static final Pattern ALERT_ABOUT_CERTIFICATE = Pattern.compile("(?i)alert: (unknown_ca|bad_certificate|certificate_(unknown|expired|revoked))");
+
     private TlsFailure() {}
 
     /** One line with the cause and, where one is known, the next step. */
     public static String describe(SSLException failure) {
-        String message = String.valueOf(failure.getMessage());
-        Throwable cause = failure.getCause();
-        // OpenSSL sends its alert about our certificate unencrypted, which the JDK takes for a damaged record.
-        if (cause instanceof ShortBufferException
-                || cause instanceof BadPaddingException
-                || message.matches(".*Received fatal alert: (unknown_ca|\\w*certificate\\w*)")) {
-            return "the client has ended the TLS connection, most likely because it does not accept this node's"
-                    + " certificate; check that it has the cluster's current CA certificate, and uses a host name or"
-                    + " address that is in the node's certificate";
+        String message = withCause(failure);
+        if (ALERT_ABOUT_CERTIFICATE.matcher(message).find()) {
+            return "the client does not accept this node's certificate; check that it has the cluster's current CA"
+                    + " certificate, and uses a host name or address that is in the node's certificate";
         }
         if (message.contains("Empty client certificate chain")) {
             return "the client has presented no certificate; configure one that this cluster has issued";
@@ -30,6 +26,13 @@ public final class TlsFailure {
         if (message.contains("Unrecognized") || message.contains("protocol_version")) {
             return "the client does not use TLS 1.3 (" + message + "); check that it is meant to connect to this port";
         }
+        return message;
+    }
+
+    /** The JDK reports an unencrypted alert, as OpenSSL sends it, only as the cause of an "Unexpected exception". */
+    private static String withCause(SSLException failure) {
+        String message = String.valueOf(failure.getMessage());
+        Throwable cause = failure.getCause();
         return cause == null || cause.getMessage() == null || message.contains(cause.getMessage())
                 ? message
                 : message + ": " + cause.getMessage();

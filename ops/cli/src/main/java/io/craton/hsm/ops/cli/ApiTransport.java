@@ -181,7 +181,7 @@ final class ApiTransport {
         return reply;
     }
 
-    private static ApiReply answer(HttpURLConnection connection, String endpoint) throws IOException, CliException {
+    private static ApiReply answer(HttpURLConnection connection, String endpoint) throws IOException, CliException, NoAnswerException {
         int status = connection.getResponseCode();
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
@@ -189,10 +189,9 @@ final class ApiTransport {
                 throw new CliException(
                         ExitCode.FAILED, endpoint + " sent a response of more than " + MAX_RESPONSE_BYTES + " bytes");
             }
-            if (bytes.length < connection.getContentLengthLong()) {
-                throw new EOFException("the connection was closed during the response");
-            }
             return new ApiReply(endpoint, status, bytes, connection.getHeaderFields().keySet());
+        } catch (IOException e) {
+            throw new NoAnswerException("the response is incomplete: " + PlainText.of(String.valueOf(e.getMessage())), true, !(e instanceof SocketTimeoutException));
         }
     }
 

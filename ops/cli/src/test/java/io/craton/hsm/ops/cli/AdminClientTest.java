@@ -69,7 +69,7 @@ class AdminClientTest {
 
             assertThat(client.call(AdminOperation.CLUSTER_SHOW).path("name").asText()).isEqualTo("training");
             assertThatThrownBy(() -> client.call(AdminOperation.CLUSTER_SHOW))
-                    .hasMessageContaining("closed during the response");
+                    .hasMessageContaining("the response is incomplete");
             assertThat(requests).hasSize(2 * AdminClient.MAX_CONNECTIONS);
         }
     }
