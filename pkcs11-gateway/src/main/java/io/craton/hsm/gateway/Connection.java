@@ -1,12 +1,12 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.StageClock;
 import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.gateway.request.RequestContent;
 import io.craton.hsm.gateway.request.RequestDispatcher;
 import io.craton.hsm.gateway.request.WireResult;

@@ -5,7 +5,8 @@ import javax.net.ssl.SSLException;
 
 /** Explains in a log why a TLS connection from a client has failed. The JDK's own messages often do not. */
 public final class TlsFailure {
-    private static final Pattern ALERT_ABOUT_CERTIFICATE = Pattern.compile("(?i)alert: (unknown_ca|bad_certificate|certificate_(unknown|expired|revoked))");
+    private static final Pattern ALERT_ABOUT_CERTIFICATE =
+            Pattern.compile("(?i)alert: (unknown_ca|bad_certificate|certificate_(unknown|expired|revoked))");
 
     private TlsFailure() {}
 

@@ -33,7 +33,8 @@ class TlsFailureTest {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry(
-                "n1", PemFiles.privateKey(files.privateKey(), certificate), new char[0], new Certificate[] {certificate});
+                "n1", PemFiles.privateKey(files.privateKey(), certificate), new char[0], new Certificate[] {certificate
+                });
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
         keys.init(store, new char[0]);
         context = SSLContext.getInstance("TLSv1.3");

@@ -108,7 +108,8 @@ public final class QuestionActor implements NodeQuestions {
     @Override
     public CompletableFuture<Octets> ask(String node, Octets question, Duration timeout) {
         if (!Feature.NODE_QUESTIONS.isIn(level.get())) {
-            return CompletableFuture.failedFuture(new IllegalStateException(level.get().advice()));
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(level.get().advice()));
         }
         boolean isSilent =
                 lastKnown.get().stream().anyMatch(it -> it.node().equals(node) && it instanceof NodeAnswer.Silent);

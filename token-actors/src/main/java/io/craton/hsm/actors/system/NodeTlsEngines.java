@@ -1,7 +1,7 @@
 package io.craton.hsm.actors.system;
 
-import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.core.tls.TlsFailure;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;

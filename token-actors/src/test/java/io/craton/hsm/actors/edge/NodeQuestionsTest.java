@@ -55,6 +55,8 @@ class NodeQuestionsTest {
         level.set(new ClusterLevel(Feature.NODE_QUESTIONS.level() - 1));
         assertThatThrownBy(() -> ask(first, "n2", "01")).hasMessageContaining("cluster upgrade");
         level.set(ClusterLevel.NONE);
-        assertThatThrownBy(() -> ask(first, "n2", "01")).hasMessageContaining("joining").hasMessageNotContaining("upgrade");
+        assertThatThrownBy(() -> ask(first, "n2", "01"))
+                .hasMessageContaining("joining")
+                .hasMessageNotContaining("upgrade");
     }
 }

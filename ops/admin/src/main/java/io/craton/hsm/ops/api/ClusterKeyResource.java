@@ -66,11 +66,7 @@ final class ClusterKeyResource {
         return List.of(
                 new Route<>(
                         AdminOperation.CLUSTER_KEY_SHOW, Nothing.class, Keys.class, _ -> ask(ClusterKeyResource::view)),
-                new Route<>(
-                                AdminOperation.CLUSTER_KEY_BEGIN,
-                                Nothing.class,
-                                Keys.class,
-                                _ -> ask(this::begin))
+                new Route<>(AdminOperation.CLUSTER_KEY_BEGIN, Nothing.class, Keys.class, _ -> ask(this::begin))
                         .describedAs(_ -> "Generate a new cluster key and send it to all nodes"),
                 new Route<>(
                                 AdminOperation.CLUSTER_KEY_ACTIVATE,

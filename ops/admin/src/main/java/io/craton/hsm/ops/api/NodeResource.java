@@ -90,6 +90,7 @@ final class NodeResource {
     }
 
     private static RouteResult<Done> timedOut(Fault fault) {
-        return new RouteResult.Refused<>(Problem.of(fault, "The node did not complete the operation in time. Check the cluster's status, and try again."));
+        return new RouteResult.Refused<>(Problem.of(
+                fault, "The node did not complete the operation in time. Check the cluster's status, and try again."));
     }
 }

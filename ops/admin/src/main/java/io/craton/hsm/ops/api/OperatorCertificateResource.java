@@ -119,7 +119,9 @@ final class OperatorCertificateResource {
             if (service.isEmpty()) {
                 return ServingNode.unavailable();
             }
-            return service.get().certificates().isEnabled() ? work.with(service.get()) : RouteResult.upgradeRequired(node);
+            return service.get().certificates().isEnabled()
+                    ? work.with(service.get())
+                    : RouteResult.upgradeRequired(node);
         } catch (UnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
         }

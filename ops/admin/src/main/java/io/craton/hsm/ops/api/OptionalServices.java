@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -23,7 +23,8 @@ final class OptionalServices {
         try {
             return node.approvals()
                     .map(next)
-                    .orElseGet(() -> Feature.APPROVALS.isIn(new ClusterLevel(node.self().levels().cluster()))
+                    .orElseGet(() -> Feature.APPROVALS.isIn(
+                                    new ClusterLevel(node.self().levels().cluster()))
                             ? ServingNode.unavailable()
                             : RouteResult.upgradeRequired(node));
         } catch (OperatorStateUnavailableException e) {

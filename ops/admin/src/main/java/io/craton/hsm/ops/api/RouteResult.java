@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.feature.ClusterLevel;
 import java.util.List;
 import java.util.function.Function;
 

@@ -22,6 +22,8 @@ final class ServingNode {
     }
 
     static <R> RouteResult<R> unavailable() {
-        return RouteResult.refused(ProblemKind.UNAVAILABLE, "This node is starting or joining the cluster. Try again when it serves, or use another node.");
+        return RouteResult.refused(
+                ProblemKind.UNAVAILABLE,
+                "This node is starting or joining the cluster. Try again when it serves, or use another node.");
     }
 }

@@ -215,7 +215,8 @@ final class TokenBackupResource {
 
     private static RouteResult<Outcome.Unit> checked(String pin, Outcome<Outcome.Unit> login) {
         return login instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
-                ? new RouteResult.Refused<>(Problem.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault)))
+                ? new RouteResult.Refused<>(
+                        Problem.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault)))
                 : RouteResult.of(Outcome.Unit.UNIT);
     }
 

@@ -95,7 +95,8 @@ final class TokenResource {
             BiFunction<TokenWords, ApiCall<Q>, RouteResult<TokenChanged>> change,
             BiFunction<TokenWords, Q, String> words) {
         Function<ApiCall<Q>, RouteResult<TokenWords>> checked = call -> ServingNode.admin(
-                node, admin -> admin.tokenManager().isAvailable() ? target.apply(call) : RouteResult.upgradeRequired(node));
+                node,
+                admin -> admin.tokenManager().isAvailable() ? target.apply(call) : RouteResult.upgradeRequired(node));
         return new Route<>(
                         operation,
                         request,

@@ -73,7 +73,8 @@ final class AttestationSigner {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
             case Outcome.Refused<T>(Fault fault) ->
-                throw new AttestationException("the cryptographic module refused ECDSA with P-256 (" + fault + "); see 'craton-admin fips status'");
+                throw new AttestationException("the cryptographic module refused ECDSA with P-256 (" + fault
+                        + "); see 'craton-admin fips status'");
         };
     }
 

@@ -208,7 +208,8 @@ final class SignInSteps {
                     enrol(context, service, pending);
                 }
             }
-            case SignIn.Refused refused -> Response.html(context, methods(context, service, Optional.of(refused.message())));
+            case SignIn.Refused refused ->
+                Response.html(context, methods(context, service, Optional.of(refused.message())));
         }
     }
 

@@ -98,7 +98,7 @@ public final class ApiListener implements AutoCloseable {
                 BrowserOrigin.isForeign(context.req()),
                 Optional.ofNullable(context.contentType()),
                 Optional.ofNullable(context.header("Idempotency-Key"))
-.map(key -> IdempotencyKey.of(key, context.header("Idempotency-Attempt"))),
+                        .map(key -> IdempotencyKey.of(key, context.header("Idempotency-Attempt"))),
                 context.pathParamMap(),
                 context.queryParamMap(),
                 body);

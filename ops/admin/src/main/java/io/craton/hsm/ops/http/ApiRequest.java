@@ -26,7 +26,9 @@ record ApiRequest(
         byte[] body) {
     /** Whether the request only asks for the answer to an earlier one, and must not be executed. */
     boolean isRepetition() {
-        return idempotencyKey.filter(key -> key.attempt() == IdempotencyKey.Attempt.LATER).isPresent();
+        return idempotencyKey
+                .filter(key -> key.attempt() == IdempotencyKey.Attempt.LATER)
+                .isPresent();
     }
 
     @Override

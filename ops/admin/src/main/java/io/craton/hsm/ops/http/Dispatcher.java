@@ -79,9 +79,12 @@ final class Dispatcher {
             // The sign-in may be valid, so the caller should ask another node and not sign in again.
             case PROVIDER_UNAVAILABLE ->
                 Problem.of(ProblemKind.UNAVAILABLE, "This node cannot check sign-ins at the moment. Try another node.");
-            case NO_SECOND_FACTOR -> Problem.of(ProblemKind.CODE_NEEDED, "Sign in with the certificate and a one-time code.");
+            case NO_SECOND_FACTOR ->
+                Problem.of(ProblemKind.CODE_NEEDED, "Sign in with the certificate and a one-time code.");
             case CERTIFICATE_REFUSED -> Problem.of(ProblemKind.NOT_SIGNED_IN, refusal.message());
-            case NO_ROLE -> Problem.of(ProblemKind.NOT_SIGNED_IN, "Your certificate has no role. Ask your security officer for one.");
+            case NO_ROLE ->
+                Problem.of(
+                        ProblemKind.NOT_SIGNED_IN, "Your certificate has no role. Ask your security officer for one.");
             default -> Problem.of(ProblemKind.NOT_SIGNED_IN, "Your sign-in has ended or is not valid. Sign in again.");
         };
     }
@@ -163,7 +166,8 @@ final class Dispatcher {
             }
             case IdempotencyKeys.Found.Replay(ApiResponse answer) -> answer.with("Idempotency-Replayed", "true");
             case IdempotencyKeys.Found.InProgress _ ->
-                problem(Problem.of(ProblemKind.CONFLICT, "The first request with this key is still in progress."), id).with("Retry-After", "1");
+                problem(Problem.of(ProblemKind.CONFLICT, "The first request with this key is still in progress."), id)
+                        .with("Retry-After", "1");
             case IdempotencyKeys.Found.Reused _ ->
                 problem(Problem.of(ProblemKind.KEY_REUSED, "Use a new key for each new request."), id);
             case IdempotencyKeys.Found.Full _ ->

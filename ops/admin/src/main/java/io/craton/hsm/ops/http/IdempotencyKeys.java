@@ -103,13 +103,16 @@ final class IdempotencyKeys {
 
     /** Whether there is room for another entry, if necessary after the oldest one that may go has been dropped. */
     private boolean makeRoom(OperatorId operator) {
-        boolean hasAllOwn = entries.keySet().stream().filter(each -> each.operator().equals(operator)).count()
+        boolean hasAllOwn = entries.keySet().stream()
+                        .filter(each -> each.operator().equals(operator))
+                        .count()
                 >= MAX_KEPT_PER_OPERATOR;
         if (!hasAllOwn && entries.size() < MAX_KEPT) {
             return true;
         }
         Optional<Name> oldest = entries.entrySet().stream()
-                .filter(each -> each.getValue().isNumbered() && each.getValue().answer().isPresent())
+                .filter(each ->
+                        each.getValue().isNumbered() && each.getValue().answer().isPresent())
                 .map(Map.Entry::getKey)
                 .filter(each -> !hasAllOwn || each.operator().equals(operator))
                 .findFirst();
@@ -127,7 +130,8 @@ final class IdempotencyKeys {
         if (begun == null) {
             return;
         }
-        boolean callsForRetry = answer.status() >= 500 || answer.status() == 429 || answer.status() == PendingApproval.STATUS;
+        boolean callsForRetry =
+                answer.status() >= 500 || answer.status() == 429 || answer.status() == PendingApproval.STATUS;
         if (callsForRetry && !begun.isNumbered()) {
             entries.remove(name);
         } else {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.ops.api.FaultText;
 import io.craton.hsm.actors.admin.DueRotation;
 import io.craton.hsm.actors.admin.KeySummary;
 import io.craton.hsm.actors.edge.RotationService;
@@ -14,6 +13,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.api.FaultText;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import java.time.Duration;
 import java.util.HashSet;

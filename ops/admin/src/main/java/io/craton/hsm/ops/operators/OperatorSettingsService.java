@@ -213,9 +213,11 @@ public final class OperatorSettingsService {
     public boolean change(UnaryOperator<OperatorSettings> edit) {
         SettingsStore agreed = requireStore();
         OperatorSettings recent = agreed.recent()
-                .orElseThrow(() -> unavailable("the configuration files still apply. If this node is starting or joining, try again"
-                        + " when it serves. If the cluster is below feature level " + Feature.OPERATOR_SETTINGS.level()
-                        + ", run 'craton-admin cluster upgrade'"));
+                .orElseThrow(() -> unavailable(
+                        "the configuration files still apply. If this node is starting or joining, try again"
+                                + " when it serves. If the cluster is below feature level "
+                                + Feature.OPERATOR_SETTINGS.level()
+                                + ", run 'craton-admin cluster upgrade'"));
         if (recent.revision() == 0) {
             adopt(importFile(agreed));
         }

@@ -9,6 +9,7 @@ class FaultTextTest {
     @Test
     void everyFaultHasACauseAndANextStep() {
         assertThat(Fault.values())
-                .allSatisfy(fault -> assertThat(Problem.of(fault).detail()).matches("[A-Z].+ \\(" + fault + "\\)\\. [A-Z].+\\."));
+                .allSatisfy(fault ->
+                        assertThat(Problem.of(fault).detail()).matches("[A-Z].+ \\(" + fault + "\\)\\. [A-Z].+\\."));
     }
 }

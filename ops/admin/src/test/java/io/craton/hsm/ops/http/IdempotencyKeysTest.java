@@ -24,7 +24,8 @@ class IdempotencyKeysTest {
         keys.begin(ANNE, key("kept"), request, 0);
         keys.finish(ANNE, "kept", DONE);
         for (int i = 0; i < IdempotencyKeys.MAX_KEPT_PER_OPERATOR; i++) {
-            assertThat(keys.begin(ANNE, IdempotencyKey.of("k" + i, "1"), request, 0)).isEqualTo(Found.First.FIRST);
+            assertThat(keys.begin(ANNE, IdempotencyKey.of("k" + i, "1"), request, 0))
+                    .isEqualTo(Found.First.FIRST);
             keys.finish(ANNE, "k" + i, DONE);
         }
 

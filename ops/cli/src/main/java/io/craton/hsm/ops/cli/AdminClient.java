@@ -65,7 +65,8 @@ final class AdminClient {
     /** Calls an operation that changes something. The caller closes {@code body}. */
     JsonNode send(AdminOperation operation, RequestBody body, Object... pathValues) throws CliException {
         HttpMethod method = operation.method();
-        return exchange(method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null, ApiReply::document);
+        return exchange(
+                method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null, ApiReply::document);
     }
 
     /** Calls a DELETE operation whose path is followed by a query. */

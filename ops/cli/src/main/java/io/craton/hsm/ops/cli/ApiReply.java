@@ -1,15 +1,15 @@
 package io.craton.hsm.ops.cli;
 
-import java.util.Set;
-import java.util.Objects;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** A response of the administration API. */
 final class ApiReply {

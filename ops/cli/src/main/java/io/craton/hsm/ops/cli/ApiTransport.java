@@ -105,7 +105,8 @@ final class ApiTransport {
         String message = PlainText.of(String.valueOf(failure.getMessage()));
         return switch (failure) {
             case UnknownHostException _ -> new NoAnswerException("unknown host name", wasSent, false);
-            case ConnectException _, NoRouteToHostException _, SocketTimeoutException _ -> new NoAnswerException(message, wasSent, false);
+            case ConnectException _, NoRouteToHostException _, SocketTimeoutException _ ->
+                new NoAnswerException(message, wasSent, false);
             case SSLException tls -> {
                 requireNoAlert(endpoint, tls);
                 yield new NoAnswerException("the connection was closed", wasSent, true);
@@ -152,8 +153,8 @@ final class ApiTransport {
     }
 
     private HttpsURLConnection open(String endpoint, Request request) throws IOException {
-        HttpsURLConnection connection =
-                (HttpsURLConnection) URI.create(endpoint + request.path()).toURL().openConnection(Proxy.NO_PROXY);
+        HttpsURLConnection connection = (HttpsURLConnection)
+                URI.create(endpoint + request.path()).toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets);
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
         connection.setReadTimeout((int) request.timeout().toMillis());
@@ -181,7 +182,8 @@ final class ApiTransport {
         return reply;
     }
 
-    private static ApiReply answer(HttpURLConnection connection, String endpoint) throws IOException, CliException, NoAnswerException {
+    private static ApiReply answer(HttpURLConnection connection, String endpoint)
+            throws IOException, CliException, NoAnswerException {
         int status = connection.getResponseCode();
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
@@ -189,9 +191,13 @@ final class ApiTransport {
                 throw new CliException(
                         ExitCode.FAILED, endpoint + " sent a response of more than " + MAX_RESPONSE_BYTES + " bytes");
             }
-            return new ApiReply(endpoint, status, bytes, connection.getHeaderFields().keySet());
+            return new ApiReply(
+                    endpoint, status, bytes, connection.getHeaderFields().keySet());
         } catch (IOException e) {
-            throw new NoAnswerException("the response is incomplete: " + PlainText.of(String.valueOf(e.getMessage())), true, !(e instanceof SocketTimeoutException));
+            throw new NoAnswerException(
+                    "the response is incomplete: " + PlainText.of(String.valueOf(e.getMessage())),
+                    true,
+                    !(e instanceof SocketTimeoutException));
         }
     }
 

@@ -1,8 +1,5 @@
 package io.craton.hsm.ops.cli;
 
-import java.util.function.Function;
-import java.util.List;
-import java.util.ArrayList;
 import io.craton.hsm.core.tls.PemFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,6 +11,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;

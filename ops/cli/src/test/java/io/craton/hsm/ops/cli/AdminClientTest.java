@@ -67,7 +67,8 @@ class AdminClientTest {
         try (TrainingServer node = node(TRUNCATED, TRUNCATED, ANSWER, TRUNCATED)) {
             AdminClient client = client(node.endpoint());
 
-            assertThat(client.call(AdminOperation.CLUSTER_SHOW).path("name").asText()).isEqualTo("training");
+            assertThat(client.call(AdminOperation.CLUSTER_SHOW).path("name").asText())
+                    .isEqualTo("training");
             assertThatThrownBy(() -> client.call(AdminOperation.CLUSTER_SHOW))
                     .hasMessageContaining("the response is incomplete");
             assertThat(requests).hasSize(2 * AdminClient.MAX_CONNECTIONS);
@@ -99,7 +100,8 @@ class AdminClientTest {
     void givesTheReasonForEachEndpoint() throws Exception {
         try (TrainingServer sealed = node(SEALED)) {
             assertThatThrownBy(() -> change(client(sealed.endpoint(), DOWN)))
-                    .hasMessageContainingAll(sealed.endpoint() + " (The node is sealed.", DOWN + " (Connection refused");
+                    .hasMessageContainingAll(
+                            sealed.endpoint() + " (The node is sealed.", DOWN + " (Connection refused");
         }
     }
 }

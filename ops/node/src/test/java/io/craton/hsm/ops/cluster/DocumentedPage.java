@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Runs the commands of a page of the documentation. Blocks that are indented or name a language are left out. */
-final class DocumentedPage {
+public final class DocumentedPage {
     private static final Duration DEADLINE = Duration.ofMinutes(6);
 
     private DocumentedPage() {}
@@ -22,13 +22,22 @@ final class DocumentedPage {
     }
 
     /** @param page a path in the repository */
-    static String commands(String page) throws IOException {
+    public static String commands(String page) throws IOException {
         return blocks(page, "", "");
     }
 
     /** The blocks in a language, or without one, including those that are indented in lists. */
-    static String blocks(String page, String language) throws IOException {
+    public static String blocks(String page, String language) throws IOException {
         return blocks(page, language, " *");
+    }
+
+    /** The blocks that are only indented. They are examples, which often need files or names of the reader. */
+    public static String examples(String page) throws IOException {
+        return Pattern.compile("(?m)(?<=\n\n)(?: {4}.*\n)+")
+                .matcher(Files.readString(Repository.resolve(page)))
+                .results()
+                .map(block -> block.group().replaceAll("(?m)^ +", ""))
+                .collect(Collectors.joining());
     }
 
     private static String blocks(String page, String language, String indentation) throws IOException {

@@ -2,19 +2,19 @@ package io.craton.hsm.ops.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.craton.hsm.core.Golden;
 import io.craton.hsm.core.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -55,7 +55,9 @@ class RuntimeModulesTest {
         modules.addAll(loadedByName.keySet());
         for (String module : modules) {
             if (loadedByName.containsKey(module)) {
-                text.append("# Loaded by name: ").append(loadedByName.get(module)).append(".\n");
+                text.append("# Loaded by name: ")
+                        .append(loadedByName.get(module))
+                        .append(".\n");
             }
             text.append(module).append('\n');
         }
@@ -68,7 +70,8 @@ class RuntimeModulesTest {
                 .map(program -> Repository.resolve("ops/" + program + "/target"))
                 .toList();
         List<String> arguments = new ArrayList<>();
-        arguments.add("--class-path=" + targets.stream().map(target -> target + "/lib/*").collect(Collectors.joining(":")));
+        arguments.add("--class-path="
+                + targets.stream().map(target -> target + "/lib/*").collect(Collectors.joining(":")));
         targets.forEach(target -> arguments.add(target + "/classes"));
         return jdeps(arguments);
     }

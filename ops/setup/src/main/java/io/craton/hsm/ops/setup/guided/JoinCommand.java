@@ -166,9 +166,10 @@ public final class JoinCommand extends GuidedCommand {
         try {
             return joiner.add();
         } catch (SetupException e) {
-            retry.progress().accept("An operator can also add the node, after which this command can finish:\n"
-                    + "  craton-admin node add %s --host %s --raft-port %s --actor-port %s"
-                            .formatted(self.name(), self.host(), self.raftPort(), self.actorPort()));
+            retry.progress()
+                    .accept("An operator can also add the node, after which this command can finish:\n"
+                            + "  craton-admin node add %s --host %s --raft-port %s --actor-port %s"
+                                    .formatted(self.name(), self.host(), self.raftPort(), self.actorPort()));
             throw e;
         }
     }

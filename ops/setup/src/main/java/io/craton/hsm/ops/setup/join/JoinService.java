@@ -2,8 +2,6 @@ package io.craton.hsm.ops.setup.join;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.craton.hsm.ops.setup.pki.Purpose;
-import java.util.Objects;
 import com.typesafe.config.ConfigException;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.setup.cluster.Cluster;
@@ -19,6 +17,7 @@ import io.craton.hsm.ops.setup.join.JoinReply.Refused;
 import io.craton.hsm.ops.setup.join.JoinReply.Wait;
 import io.craton.hsm.ops.setup.join.TokenRecord.Claim;
 import io.craton.hsm.ops.setup.join.TokenRecord.State;
+import io.craton.hsm.ops.setup.pki.Purpose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -29,6 +28,7 @@ import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

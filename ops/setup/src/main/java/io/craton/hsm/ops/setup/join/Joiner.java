@@ -145,8 +145,8 @@ public final class Joiner {
                     throw new SetupException(reason, e);
                 }
                 // An earlier attempt may have used up the last token.
-                return new JoinReply.Wait(
-                        reason + ". If the token is \"used\", the node is catching up. If it has expired, use a new one");
+                return new JoinReply.Wait(reason
+                        + ". If the token is \"used\", the node is catching up. If it has expired, use a new one");
             }
             return new JoinReply.Wait("no answer from " + client + " (" + e.getMessage() + ")");
         }

@@ -50,7 +50,8 @@ class RepeatedJoinTest {
     private void answerAsTheNode() {
         while (status.isOpen()) {
             try (SocketChannel client = status.accept()) {
-                client.write(ByteBuffer.wrap(STATUS.formatted(cluster.members.contains("n2")).getBytes(UTF_8)));
+                client.write(ByteBuffer.wrap(
+                        STATUS.formatted(cluster.members.contains("n2")).getBytes(UTF_8)));
             } catch (IOException e) {
                 // The test has ended, or fails because it gets no status.
             }
