@@ -16,6 +16,7 @@ import io.craton.hsm.actors.shard.Shards;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.token.EndedSessions;
+import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.token.TokenActor;
 import io.craton.hsm.actors.token.TokenEnvironment;
 import io.craton.hsm.actors.token.TokenMessage;
@@ -24,6 +25,7 @@ import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,6 +41,7 @@ public final class HsmNode implements AutoCloseable {
     private final Shards<TokenMessage> shards;
     private final CryptoDispatcher dispatcher;
     private final EndedSessions endedSessions;
+    private final LoginSecretService loginSecrets;
     private final Edge edge;
     private final ClusterClock time;
     private final GuardedHsm service;
@@ -49,6 +52,7 @@ public final class HsmNode implements AutoCloseable {
             Shards<TokenMessage> shards,
             CryptoDispatcher dispatcher,
             EndedSessions endedSessions,
+            LoginSecretService loginSecrets,
             Edge edge,
             ClusterClock time,
             GuardedHsm service,
@@ -58,6 +62,7 @@ public final class HsmNode implements AutoCloseable {
         this.level = level;
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
+        this.loginSecrets = loginSecrets;
         this.edge = edge;
         this.time = time;
         this.service = service;
@@ -66,6 +71,7 @@ public final class HsmNode implements AutoCloseable {
     /**
      * Starts the actors on a running system. The caller still owns the arguments and closes them after the node.
      *
+     * @param secrets closed with the node
      * @param slots the same on every node, 1 to {@link SlotId#MAX_SLOTS}
      * @param pinIterations PBKDF2 iterations for newly set PINs
      * @param minority what applications may do while this node has no majority
@@ -77,6 +83,7 @@ public final class HsmNode implements AutoCloseable {
             Consensus consensus,
             CryptoModule crypto,
             ClusterKey clusterKey,
+            LoginSecrets secrets,
             int slots,
             int cryptoThreads,
             int pinIterations,
@@ -88,12 +95,14 @@ public final class HsmNode implements AutoCloseable {
         BooleanSupplier isOperational =
                 () -> crypto.state().isOperational() && !dispatcher.isClosed() && !system.isEnding();
         EndedSessions endedSessions = new EndedSessions(consensus);
+        LoginSecretService loginSecrets = new LoginSecretService(system, consensus, clusterKey, secrets);
         TokenEnvironment environment = new TokenEnvironment(
                 consensus,
                 crypto,
                 clusterKey,
                 dispatcher,
                 endedSessions,
+                loginSecrets,
                 system.settings()::names,
                 system.actorsNamed(Edge.ACTOR_NAME),
                 system::keyPolicy,
@@ -108,6 +117,7 @@ public final class HsmNode implements AutoCloseable {
                 TokenMessage.class,
                 (slot, tenure, _) -> TokenActor.create(environment, slot, groupOf(slot, consensus), tenure),
                 RouterLimits.DEFAULT);
+        loginSecrets.start(new TokenClient(consensus, shards.router()));
         Edge edge = Edge.start(
                 system,
                 consensus,
@@ -125,6 +135,7 @@ public final class HsmNode implements AutoCloseable {
                 shards,
                 dispatcher,
                 endedSessions,
+                loginSecrets,
                 edge,
                 time,
                 new GuardedHsm(edge.service(), system, level),
@@ -155,7 +166,12 @@ public final class HsmNode implements AutoCloseable {
 
     /** Reads and writes whole tokens, for their backups. */
     public WholeTokens wholeTokens() {
-        return new WholeTokens(new TokenClient(consensus, shards.router()), consensus);
+        return new WholeTokens(new TokenClient(consensus, shards.router()), consensus, loginSecrets);
+    }
+
+    /** Erases the login secrets that no token needs, without waiting for the next interval. Blocks. */
+    public void eraseLoginSecrets() {
+        loginSecrets.eraseUnneeded(new TokenClient(consensus, shards.router()));
     }
 
     public HsmService service() {
@@ -203,6 +219,7 @@ public final class HsmNode implements AutoCloseable {
         edge.close();
         shards.close();
         endedSessions.close();
+        loginSecrets.close();
         dispatcher.close();
     }
 }

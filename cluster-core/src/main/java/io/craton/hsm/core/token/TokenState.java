@@ -17,7 +17,8 @@ import org.pcollections.TreePMap;
  * The replicated state of the token in one slot. Immutable; only {@link TokenMachine#evolve} creates new states.
  *
  * @param identity empty until the token is initialised
- * @param loginKey the data key sealed under the cluster key; present exactly while an application is logged in
+ * @param loginKey the data key, sealed under a secret that is not replicated and under the cluster key; present exactly
+ *     while an application is logged in
  * @param stamp increased by every event that revokes something from lease holders
  * @param sessionCounter the number of the last session; never decreases, even if the token is initialised again
  * @param objectCounter the number of the last object; never decreases either

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.admin;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.edge.TokenClient;
+import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.token.TokenActor;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
@@ -22,6 +23,7 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenRestore;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.seal.DataKey;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -38,10 +40,12 @@ public final class WholeTokens {
 
     private final TokenClient tokens;
     private final Consensus consensus;
+    private final LoginSecretService loginSecrets;
 
-    public WholeTokens(TokenClient tokens, Consensus consensus) {
+    public WholeTokens(TokenClient tokens, Consensus consensus, LoginSecretService loginSecrets) {
         this.tokens = tokens;
         this.consensus = consensus;
+        this.loginSecrets = loginSecrets;
     }
 
     /** What the leader of the token decides about a step. */
@@ -76,6 +80,11 @@ public final class WholeTokens {
             LockSupport.parkNanos(REPLICA_PAUSE.toNanos());
         } while (deadlineNanos - System.nanoTime() > 0);
         return Outcome.refused(Fault.DEVICE_ERROR);
+    }
+
+    /** The data key of a state from {@link #read}, which the caller closes. Empty if the login has ended since. */
+    public Optional<DataKey> dataKey(TokenState state) {
+        return loginSecrets.dataKey(state);
     }
 
     /** Begins a restore. Returns the handle that follows the reserved ones; see {@link TokenRestore#decide}. */

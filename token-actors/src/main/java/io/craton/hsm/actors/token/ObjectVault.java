@@ -35,7 +35,7 @@ final class ObjectVault implements AutoCloseable {
     private final SlotId slot;
     private final Sealer transit;
     private final Sealer publicObjects;
-    private final Sealer loginKeys;
+    private final LoginKeys loginKeys;
     private final Map<ObjectHandle, Opened> opened = new HashMap<>();
     private final ObjectIndex index = new ObjectIndex();
     private boolean publicIndexed;
@@ -45,23 +45,16 @@ final class ObjectVault implements AutoCloseable {
 
     private record Opened(StoredObject stored, Attributes attributes) {}
 
-    ObjectVault(SlotId slot, ClusterKey clusterKey) {
+    ObjectVault(SlotId slot, ClusterKey clusterKey, LoginKeys loginKeys) {
         this.slot = slot;
         this.transit = clusterKey.sealer(Purpose.LEASE);
         this.publicObjects = clusterKey.sealer(Purpose.OBJECT);
-        this.loginKeys = clusterKey.sealer(Purpose.LOGIN);
+        this.loginKeys = loginKeys;
     }
 
-    /** Seals the data key for the login event. */
-    Octets sealLoginKey(DataKey key) {
-        return loginKeys.seal(key.bytes(), SealContext.ofLoginKey(slot));
-    }
-
-    /** Opens what {@link #sealLoginKey} sealed. Thread-safe. */
-    DataKey openLoginKey(Octets sealed) {
-        return DataKey.of(loginKeys
-                .openSecret(sealed, SealContext.ofLoginKey(slot))
-                .orElseThrow(() -> new IllegalStateException("the login key fails authentication")));
+    /** Thread-safe. */
+    LoginKeys loginKeys() {
+        return loginKeys;
     }
 
     /** The token's data key while somebody is logged in. */
@@ -234,7 +227,7 @@ final class ObjectVault implements AutoCloseable {
         if (wanted == openedLoginKey) {
             return;
         }
-        DataKey next = wanted == null ? null : openLoginKey(wanted);
+        DataKey next = wanted == null ? null : loginKeys.open(wanted);
         if (next != null && dataKey != null && next.isSameAs(dataKey)) {
             // The same key, resealed after a cluster key change or another login.
             next.close();

@@ -129,7 +129,8 @@ final class PinService implements AutoCloseable {
                 it.cause(),
                 new PinUse.ForLogin(it.session(), it.role()),
                 it.pin(),
-                key -> new TokenCommand.LogIn(it.cause(), it.session(), it.role(), vault.sealLoginKey(key))));
+                key -> new TokenCommand.LogIn(
+                        it.cause(), it.session(), it.role(), vault.loginKeys().seal(key, crypto))));
     }
 
     void logInForUse(TokenMessage.LogInForUse it) {
@@ -216,7 +217,7 @@ final class PinService implements AutoCloseable {
                 return;
             }
             finishWith(it.cause(), turn, () -> {
-                try (DataKey key = vault.openLoginKey(loginKey.get())) {
+                try (DataKey key = vault.loginKeys().open(loginKey.get())) {
                     return new TokenCommand.SetUserPin(it.cause(), it.session(), newPins.wrap(key, it.pin()));
                 }
             });
@@ -310,6 +311,8 @@ final class PinService implements AutoCloseable {
                             PinVerifier.wrapped(now, check.role()).equals(PinVerifier.wrapped(state, check.role()));
                     if (command.isEmpty()) {
                         backOff.failed(check.role(), owner(check.cause()), host.nanoTime());
+                    } else if (!stillThePin) {
+                        decided(command.get());
                     }
                     finish(
                             check.cause(),
@@ -369,8 +372,15 @@ final class PinService implements AutoCloseable {
     private void finish(Cause cause, Ticket turn, TokenCommand command) {
         host.change(command, (state, decided) -> {
             end(turn);
+            decided(command);
             host.whenSafe(state, decided.revoked(), () -> answer(cause, TokenActor.replyOf(decided.decision())));
         });
+    }
+
+    private void decided(TokenCommand command) {
+        if (command instanceof TokenCommand.LogIn) {
+            vault.loginKeys().decided();
+        }
     }
 
     private void answer(Cause cause, TokenReply reply) {

@@ -38,7 +38,7 @@ final class PinVerifier {
         WrappedSecret wrapped = wrapped(state, role).orElseThrow();
         Optional<Octets> loginKey = state.loginKey();
         if (loginKey.isPresent() && isRecognized(role, wrapped, pin)) {
-            return loginKey.map(vault::openLoginKey);
+            return loginKey.map(vault.loginKeys()::open);
         }
         Optional<DataKey> key =
                 pinWrap.unwrap(new PinWrap.WrappedKey(wrapped.salt(), wrapped.iterations(), wrapped.blob()), pin);

@@ -79,6 +79,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final ReadHandler reads;
     private final LimitHandler limits;
     private final Orphans orphans;
+    private final LoginSecretKeeper loginSecret;
     private final Resealer resealer;
     private final SnapshotPace snapshots = new SnapshotPace();
     private final List<Pending> pending = new ArrayList<>();
@@ -111,7 +112,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         this.term = tenure.term();
         this.sinceNanos = tenure.sinceNanos();
         this.context = context;
-        this.vault = new ObjectVault(slot, environment.clusterKey());
+        LoginKeys loginKeys = environment.loginSecrets().keysOf(slot);
+        this.vault = new ObjectVault(slot, environment.clusterKey(), loginKeys);
+        this.loginSecret = new LoginSecretKeeper(
+                environment.loginSecrets(), loginKeys, context, command -> enqueue(command, (_, _) -> {}));
         this.revocations = new Revocations(environment, slot, group, term, sinceNanos, context.getSelf(), timers);
         this.searches = new SearchLeases(environment, slot, tenure, vault, context.getSelf(), timers);
         this.pins = new PinService(
@@ -191,6 +195,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private void recovered(TokenState state) {
         forgetEnded();
         revocations.begin(state.stamp());
+        loginSecret.begin(state);
         limits.begin(state);
         context.getLog()
                 .info(
@@ -209,6 +214,9 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     private Effect<TokenEvent, TokenState> handle(TokenState state, TokenMessage message) {
         switch (message) {
+            case TokenMessage.Asked it when loginSecret.isWaiting(state) -> reads.askAgain(it.replyTo());
+            case TokenMessage.NeedsLoginSecret it ->
+                reads.whileLeading(now -> it.replyTo().tell(loginSecret.needs(now, it.digest())));
             case TokenMessage.Change it
             when it.command() instanceof TokenCommand.Detach && orphans.awaitsArrivals(System.nanoTime()) -> {
                 var _ = context.scheduleOnce(Orphans.ARRIVALS, context.getSelf(), it);
@@ -256,7 +264,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             }
             case TokenMessage.Internal.Tick _ -> revocations.tick();
             case TokenMessage.Internal.Release _ -> searches.release();
-            case TokenMessage.Internal.FindOrphans _ -> detachOrphans(state);
+            case TokenMessage.Internal.FindOrphans _ -> {
+                detachOrphans(state);
+                loginSecret.shareAgain(state);
+            }
             case TokenMessage.Internal.Continue it -> it.next().accept(state);
         }
         return Effect().none();

@@ -30,6 +30,7 @@ public record TokenEnvironment(
         ClusterKey clusterKey,
         CryptoDispatcher dispatcher,
         EndedSessions endedSessions,
+        LoginSecretService loginSecrets,
         Supplier<List<String>> nodes,
         Function<String, ActorRef<EdgeMessage>> edges,
         Supplier<KeyPolicy> keyPolicy,

@@ -209,6 +209,10 @@ public sealed interface TokenMessage extends ClusterMessage {
     /** Requests a lease and the recorded state of a key, which need not exist any more. Requires level 5. */
     record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
             implements Question {}
+
+    /** Refused with USER_NOT_LOGGED_IN if the token will never need this login secret again. */
+    record NeedsLoginSecret(Octets digest, ActorRef<TokenReply> replyTo) implements Asked {}
+
     /** A request about the usage limits of a key, which requires level 5. */
     sealed interface AboutLimits extends Asked {}
 

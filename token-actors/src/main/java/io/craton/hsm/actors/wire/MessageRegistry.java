@@ -26,6 +26,7 @@ import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.time.ClusterClock;
+import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
@@ -341,10 +342,27 @@ public final class MessageRegistry {
     /** 740 to 759: token backups. */
     private static final List<Entry> BACKUPS = List.of(new Entry(740, TokenMessage.RestoreToken.class));
 
-    private static final MessageRegistry STANDARD = new MessageRegistry(
-            Stream.of(VALUES, ROUTING, TOKEN, SESSION, ADMIN, AGREED, KEY_STATES, LIMITS, ROTATION, BACKUPS)
-                    .flatMap(List::stream)
-                    .toList());
+    /** 940 to 949: login secrets. */
+    private static final List<Entry> LOGIN_SECRETS = List.of(
+            new Entry(940, LoginSecretService.Keep.class),
+            new Entry(941, LoginSecretService.Fetch.class),
+            new Entry(942, LoginSecretService.Reply.class),
+            new Entry(943, TokenMessage.NeedsLoginSecret.class));
+
+    private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
+                    VALUES,
+                    ROUTING,
+                    TOKEN,
+                    SESSION,
+                    ADMIN,
+                    AGREED,
+                    KEY_STATES,
+                    LIMITS,
+                    ROTATION,
+                    BACKUPS,
+                    LOGIN_SECRETS)
+            .flatMap(List::stream)
+            .toList());
 
     private final List<Entry> entries;
 

@@ -8,6 +8,7 @@ import io.craton.hsm.actors.MinorityPolicy;
 import io.craton.hsm.actors.access.ApplicationTraffic;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
+import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
@@ -29,6 +30,7 @@ import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import io.craton.hsm.crypto.seal.PinWrap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,6 +84,7 @@ public final class FakeCluster implements AutoCloseable {
     private final Map<String, HsmNode> nodes = new HashMap<>();
     private final Map<String, Duration> clockOffsets = new ConcurrentHashMap<>();
     private final Map<String, AdminService> admins = new HashMap<>();
+    private final Map<String, LoginSecrets> loginSecrets = new ConcurrentHashMap<>();
     private final Map<String, ClusterKey> keys = new HashMap<>();
     private final Map<String, AgreedStates> tallies = new HashMap<>();
     private final AtomicInteger slots = new AtomicInteger();
@@ -145,6 +148,7 @@ public final class FakeCluster implements AutoCloseable {
                 consensus.viewOf(name),
                 name.equals("n1") ? cryptoOfFirst : crypto,
                 clusterKey,
+                loginSecrets.computeIfAbsent(name, _ -> LoginSecrets.in(loginDirectory(name))),
                 SLOTS,
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,
@@ -242,6 +246,22 @@ public final class FakeCluster implements AutoCloseable {
 
     ApplicationTraffic traffic(String node) {
         return Objects.requireNonNull(nodes.get(node)).traffic();
+    }
+
+    Path loginDirectory(String node) {
+        return folder.resolve("logins-" + node);
+    }
+
+    LoginSecrets loginSecrets(String node) {
+        return Objects.requireNonNull(loginSecrets.get(node));
+    }
+
+    WholeTokens wholeTokens(String node) {
+        return Objects.requireNonNull(nodes.get(node)).wholeTokens();
+    }
+
+    void eraseUnneededLoginSecrets() {
+        nodes.values().forEach(HsmNode::eraseLoginSecrets);
     }
 
     ResealingService sealing(String node) {

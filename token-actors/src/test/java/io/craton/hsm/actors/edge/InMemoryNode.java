@@ -34,6 +34,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import io.craton.hsm.crypto.seal.PinWrap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,6 +101,7 @@ public final class InMemoryNode {
                 consensus.viewOf(NAME),
                 crypto,
                 key,
+                LoginSecrets.inMemory(),
                 SLOTS,
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,

@@ -28,6 +28,7 @@ import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,8 @@ class PinServiceTest {
     private static final WrappedSecret USER_PIN = wrapped("right pin");
 
     private final ClusterKey clusterKey = ClusterKey.of(new byte[ClusterKey.BYTES]);
-    private final ObjectVault vault = new ObjectVault(SLOT, clusterKey);
+    private final ObjectVault vault =
+            new ObjectVault(SLOT, clusterKey, new LoginKeys(SLOT, clusterKey, LoginSecrets.inMemory(), _ -> {}));
     private final FakeHost host = new FakeHost();
     private final PinService service = new PinService(SLOT, CRYPTO, clusterKey, PinWrap.MIN_ITERATIONS, vault, host);
     private final SessionHandle session = host.openSession();

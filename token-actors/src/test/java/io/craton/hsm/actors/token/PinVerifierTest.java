@@ -17,6 +17,7 @@ import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import io.craton.hsm.crypto.seal.PinWrap;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ class PinVerifierTest {
             new Cause(new RequestId(new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])), 1), 1);
 
     private final ClusterKey clusterKey = ClusterKey.of(new byte[ClusterKey.BYTES]);
-    private final ObjectVault vault = new ObjectVault(SLOT, clusterKey);
+    private final ObjectVault vault =
+            new ObjectVault(SLOT, clusterKey, new LoginKeys(SLOT, clusterKey, LoginSecrets.inMemory(), _ -> {}));
     private final PinVerifier verifier = new PinVerifier(CRYPTO.pinWrap(), clusterKey, vault);
     private final DataKey wrappedKey = DataKey.generate(CRYPTO);
     /** Differs from the key that the PIN opens, so that the test can tell where the result came from. */
@@ -40,7 +42,9 @@ class PinVerifierTest {
     private final TokenState loggedOut = TokenMachine.evolve(
             TokenState.blank(SLOT), new TokenEvent.TokenInitialized(CAUSE, "label", "serial", wrap("right pin")));
     private final TokenState loggedIn = TokenMachine.evolve(
-            loggedOut, new TokenEvent.LoggedIn(CAUSE, Role.SECURITY_OFFICER, vault.sealLoginKey(loginKey)));
+            loggedOut,
+            new TokenEvent.LoggedIn(
+                    CAUSE, Role.SECURITY_OFFICER, vault.loginKeys().seal(loginKey, CRYPTO)));
 
     private WrappedSecret wrap(String pin) {
         try (Secret secret = secret(pin)) {

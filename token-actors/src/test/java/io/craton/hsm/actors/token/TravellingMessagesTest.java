@@ -217,6 +217,7 @@ class TravellingMessagesTest {
                         List.of("slot=0 label=web allow=use")),
                 new TokenMessage.RestoreToken(Octets.wrap(new byte[] {1}), OBJECT, replyTo),
                 new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
+                new TokenMessage.NeedsLoginSecret(BLOB, replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", replyTo),
                 new TokenMessage.LeaseObject(APPLICATION, SESSION, OBJECT, "n2", true, 9, replyTo),

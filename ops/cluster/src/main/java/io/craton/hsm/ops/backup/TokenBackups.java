@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.actors.admin.WholeTokens;
-import io.craton.hsm.actors.token.SealContext;
 import io.craton.hsm.actors.wire.WireLimits;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
@@ -67,30 +66,33 @@ public record TokenBackups(
 
     /** @param token a state in which the user is logged in */
     public TokenManifest write(TokenState token, TokenBackupKey key, OutputStream out) throws IOException {
-        try (DataKey dataKey = DataKey.of(clusterKey
-                .sealer(Purpose.LOGIN)
-                .openSecret(token.loginKey().orElseThrow(), SealContext.ofLoginKey(token.slot()))
-                .orElseThrow(() -> new IllegalStateException("the login key fails authentication")))) {
-            BackedUpObjects objects = objects(token.slot(), dataKey, key);
-            List<TokenPart> parts = TokenPart.of(token, it -> !BackedUpObjects.isStateful(objects.attributes(it)));
-            // Numbering without gaps keeps the counter of a slot from doubling with each restore.
-            Map<ObjectHandle, ObjectHandle> numbers = new HashMap<>();
-            parts.stream()
-                    .flatMap(TokenPart::handles)
-                    .sorted()
-                    .distinct()
-                    .forEachOrdered(handle -> numbers.put(handle, ObjectHandle.ofToken(numbers.size() + 1L)));
-            TokenManifest manifest = manifest(token, parts, numbers.size());
-            BackupEnvelope.Writer writer = new BackupEnvelope.Writer(out, key.header(), key.key());
-            writer.write(manifest.encode());
-            for (TokenPart part : parts) {
-                writer.write(RestoreRecords.encode(part.renumbered(
-                                handle -> Objects.requireNonNull(numbers.get(handle)))
-                        .withObjects(it -> objects.toBackup(it, handle -> Optional.ofNullable(numbers.get(handle))))));
-            }
-            writer.finish();
-            return manifest;
+        try (DataKey dataKey =
+                tokens.dataKey(token).orElseThrow(() -> new IOException("the login to the token has ended"))) {
+            return write(token, dataKey, key, out);
         }
+    }
+
+    /** Writes the backup of a token whose data key the caller has. */
+    public TokenManifest write(TokenState token, DataKey dataKey, TokenBackupKey key, OutputStream out)
+            throws IOException {
+        BackedUpObjects objects = objects(token.slot(), dataKey, key);
+        List<TokenPart> parts = TokenPart.of(token, it -> !BackedUpObjects.isStateful(objects.attributes(it)));
+        // Numbering without gaps keeps the counter of a slot from doubling with each restore.
+        Map<ObjectHandle, ObjectHandle> numbers = new HashMap<>();
+        parts.stream()
+                .flatMap(TokenPart::handles)
+                .sorted()
+                .distinct()
+                .forEachOrdered(handle -> numbers.put(handle, ObjectHandle.ofToken(numbers.size() + 1L)));
+        TokenManifest manifest = manifest(token, parts, numbers.size());
+        BackupEnvelope.Writer writer = new BackupEnvelope.Writer(out, key.header(), key.key());
+        writer.write(manifest.encode());
+        for (TokenPart part : parts) {
+            writer.write(RestoreRecords.encode(part.renumbered(handle -> Objects.requireNonNull(numbers.get(handle)))
+                    .withObjects(it -> objects.toBackup(it, handle -> Optional.ofNullable(numbers.get(handle))))));
+        }
+        writer.finish();
+        return manifest;
     }
 
     private TokenManifest manifest(TokenState token, List<TokenPart> parts, int handles) {

@@ -27,6 +27,7 @@ import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import io.craton.hsm.gateway.GatewayServer;
 import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.GatewayStartException;
@@ -170,6 +171,7 @@ final class ServingParts implements AutoCloseable {
                     consensus,
                     crypto,
                     clusterKey,
+                    LoginSecrets.in(configuration.node().dataDirectory().resolve("logins")),
                     configuration.cluster().slots(),
                     configuration.crypto().threads(),
                     configuration.crypto().pinIterations(),

@@ -10,7 +10,6 @@ import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
-import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -133,7 +132,7 @@ class TokenRestoreIT {
         InMemoryNode.Internals node = InMemoryNode.blank().internals();
         SlotId slot = new SlotId(0);
         Cause cause = new Cause(new RequestId(new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])), 1), 0);
-        Octets loginKey = node.key().sealer(Purpose.LOGIN).seal(new byte[DataKey.BYTES], SealContext.ofLoginKey(slot));
+
         List<StoredObject> keys = IntStream.rangeClosed(1, KEYS)
                 .mapToObj(number -> key(node.key(), slot, number))
                 .toList();
@@ -141,14 +140,15 @@ class TokenRestoreIT {
         for (TokenEvent event : List.of(
                 new TokenEvent.TokenInitialized(
                         cause, "large", "0123456789abcdef", new WrappedSecret(Octets.EMPTY, 1, Octets.EMPTY)),
-                new TokenEvent.LoggedIn(cause, Role.USER, loginKey),
                 new TokenEvent.ObjectsCreated(cause, keys))) {
             token = TokenMachine.evolve(token, event);
         }
         Path file = directory.resolve("large.token");
         try (TokenBackupKey key = TokenBackupKey.withShares(node.crypto(), 2, 2);
+                DataKey dataKey = DataKey.generate(node.crypto());
                 OutputStream out = Files.newOutputStream(file)) {
-            new TokenBackups(node.tokens(), node.crypto(), node.key(), "other", "test", 0).write(token, key, out);
+            new TokenBackups(node.tokens(), node.crypto(), node.key(), "other", "test", 0)
+                    .write(token, dataKey, key, out);
             Files.writeString(directory.resolve("share-1"), key.shares().getFirst());
             Files.writeString(directory.resolve("share-2"), key.shares().getLast());
         }
