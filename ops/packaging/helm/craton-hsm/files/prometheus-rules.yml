@@ -202,6 +202,14 @@ groups:
           summary: "A key is near its usage limit or blocked: {{ $labels.subject }}"
           description: "Run 'craton-admin key limit show'. Replace the key, or raise its limit."
           runbook: docs/operate/alerts/key-usage-limit.md
+      - alert: CratonPlainKeyFile
+        expr: craton:alert_start_timestamp_seconds:min{id="plain-key-file"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster key is in a plain file: {{ $labels.subject }}"
+          description: "Run 'craton-admin cluster key protect', or accept the risk with alerts.plain-key-file = false."
+          runbook: docs/operate/alerts/plain-key-file.md
       - alert: CratonCallsRejected
         expr: craton:alert_start_timestamp_seconds:min{id="calls-rejected"}
         for: 5m

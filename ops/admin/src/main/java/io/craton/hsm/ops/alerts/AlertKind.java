@@ -169,6 +169,13 @@ public enum AlertKind {
             NONE,
             "A key is near its usage limit or blocked",
             "Run 'craton-admin key limit show'. Replace the key, or raise its limit."),
+    PLAIN_KEY_FILE(
+            "plain-key-file",
+            WARNING,
+            NODE,
+            SHORT,
+            "The cluster key is in a plain file",
+            "Run 'craton-admin cluster key protect', or accept the risk with alerts.plain-key-file = false."),
     CALLS_REJECTED(
             "calls-rejected",
             WARNING,

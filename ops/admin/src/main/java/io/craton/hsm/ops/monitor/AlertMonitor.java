@@ -15,6 +15,7 @@ import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.keyring.KeyProtectionService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,6 +175,12 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(rotations.findings());
         space.flatMap(disk::check).ifPresent(found::add);
         found.addAll(expiry.check(now));
+        if (settings.plainKeyFile()
+                && node.keyProtection()
+                        .filter(KeyProtectionService::hasPlainFile)
+                        .isPresent()) {
+            found.add(Finding.local(AlertKind.PLAIN_KEY_FILE, self, "Its disk opens every token that is logged in."));
+        }
         node.admin()
                 .flatMap(admin -> ClockCheck.of(
                         self,

@@ -35,7 +35,15 @@ class ChecksTest {
     private static final long MIB = 1 << 20;
     private static final Duration WEEK = Duration.ofDays(7);
     private static final AlertSettings SETTINGS = new AlertSettings(
-            Duration.ofSeconds(10), 100, WEEK, Duration.ofDays(30), 10, 5_000 * MIB, 100, Duration.ofSeconds(300));
+            Duration.ofSeconds(10),
+            100,
+            WEEK,
+            Duration.ofDays(30),
+            10,
+            5_000 * MIB,
+            100,
+            Duration.ofSeconds(300),
+            true);
 
     /** Node n1 leads a group of {@code size} nodes that has committed 1 000 entries. */
     private static NodeAnswer node(String name, int size, Role role, long applied, boolean serving) {

@@ -72,7 +72,7 @@ public final class SecretSource {
     }
 
     /** As {@link #read}, but a prompt asks twice, because a mistyped new secret would be lost. */
-    static char[] readNew(@Nullable String from, String name, String option) throws CliException {
+    public static char[] readNew(@Nullable String from, String name, String option) throws CliException {
         char[] first = read(from, name, option);
         if (from != null) {
             return first;

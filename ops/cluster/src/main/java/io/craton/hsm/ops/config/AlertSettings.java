@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param expiryNotice how long before its end a certificate or revocation list raises an alert
  * @param diskFreePercent space is low if it is below both this and {@code diskFreeBytes}
  * @param rejectedCalls of one application on one node within {@code rejectedCallsWindow}; 0 disables the alert
+ * @param plainKeyFile false if the operator accepts a cluster key file that is not protected
  */
 public record AlertSettings(
         Duration delay,
@@ -20,7 +21,8 @@ public record AlertSettings(
         int diskFreePercent,
         long diskFreeBytes,
         int rejectedCalls,
-        Duration rejectedCallsWindow) {
+        Duration rejectedCallsWindow,
+        boolean plainKeyFile) {
     private static final int MAX = 999_999_999;
     private static final int MAX_SECONDS = 3_600;
     private static final int WEEK_SECONDS = 7 * 24 * 3_600;
@@ -35,7 +37,8 @@ public record AlertSettings(
                 section.integer("disk-free-percent", 0, 100, 10),
                 section.integer("disk-free-megabytes", 0, MAX, 5_120) * MEGABYTE,
                 section.integer("rejected-calls", 0, MAX, 100),
-                Duration.ofSeconds(section.integer("rejected-calls-seconds", 10, MAX_SECONDS, 300)));
+                Duration.ofSeconds(section.integer("rejected-calls-seconds", 10, MAX_SECONDS, 300)),
+                section.flag("plain-key-file", true));
         section.refuseUnknownKeys();
         return settings;
     }

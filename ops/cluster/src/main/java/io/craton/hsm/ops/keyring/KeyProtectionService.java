@@ -203,6 +203,11 @@ public final class KeyProtectionService implements AutoCloseable {
         return sealed;
     }
 
+    /** Whether this node's key file is plain, although the node could protect it. A read-only file is the platform's. */
+    public boolean hasPlainFile() {
+        return ring.protection().isPlain() && !ring.isProvided();
+    }
+
     public UnsealService unsealing() {
         return unsealing;
     }

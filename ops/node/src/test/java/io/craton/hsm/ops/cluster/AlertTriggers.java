@@ -114,6 +114,7 @@ final class AlertTriggers {
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
+            case PLAIN_KEY_FILE -> new Caused(victim, reportPlainKeyFile());
             case NODE_DRAINED -> new Caused(victim, drain());
             // These need a schedule with a short interval, and a short age.
             case BACKUP_OVERDUE, BACKUP_FAILED -> new Caused(name, blockBackupDirectory());
@@ -160,6 +161,17 @@ final class AlertTriggers {
         admin.doneWhenAvailable("key generate --type aes --label overdue" + login);
         admin.doneWhenAvailable("key rotation set overdue --every 1d --first 0 --stage" + login);
         return () -> admin.doneWhenAvailable("key rotation remove overdue" + login);
+    }
+
+    /** The demo accepts its plain file. */
+    private Repair reportPlainKeyFile() throws IOException {
+        Path conf = cluster.home().resolve(victim + "/node.conf");
+        Repair accept = replace(conf, Files.readString(conf) + "\nalerts.plain-key-file = true\n");
+        restartVictim();
+        return () -> {
+            accept.run();
+            restartVictim();
+        };
     }
 
     private Repair drain() {

@@ -84,7 +84,8 @@ class ClusterSetupIT {
 
     /** Returns the join token. */
     private static String setUpAndSign(RootFileSystem first) {
-        String out = shown(first.run("craton-hsm", "setup").succeeds());
+        String out = shown(
+                first.run("craton-hsm", "setup", "--key-protection", "file").succeeds());
         assertThat(out).contains("is serving at " + FIRST);
         String commands = find("(?s)(tool='.*hello\\.sig\")", out).replace("sudo ", "");
         first.shell("cd /tmp\n" + commands + "\ntest -s hello.sig").succeeds();

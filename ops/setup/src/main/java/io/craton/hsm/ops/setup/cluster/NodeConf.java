@@ -66,6 +66,7 @@ public final class NodeConf {
             }
             jmx { port = %s, passwords = true }
             grpc { port = %s }
+            alerts.plain-key-file = false
             """;
 
     private static final String ADMIN = """
@@ -183,6 +184,11 @@ public final class NodeConf {
         return parse(ConfigDocumentFactory.parseString(text)
                 .withValueText("cluster.key-file", "${CREDENTIALS_DIRECTORY}/" + name)
                 .render());
+    }
+
+    /** This configuration for an operator who accepts a plain key file. */
+    public NodeConf withoutKeyFileAlert() {
+        return parse(text + "alerts.plain-key-file = false\n");
     }
 
     /** The configuration of a new node: all settings and comments of this one, with its own name, host and ports. */

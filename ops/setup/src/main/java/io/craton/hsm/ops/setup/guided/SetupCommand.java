@@ -37,11 +37,15 @@ import picocli.CommandLine.Option;
             "%nExamples:",
             "  sudo craton-hsm setup",
             "  sudo craton-hsm setup --host hsm1.example.org --cluster prod",
+            "  sudo craton-hsm setup --key-protection tpm --passphrase-file recovery.txt",
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })
 public final class SetupCommand extends GuidedCommand {
     @Mixin
     private NodeOptions options = new NodeOptions();
+
+    @Mixin
+    private KeyProtectionChoice protection = new KeyProtectionChoice();
 
     @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name (default: a random one).")
     private @Nullable String cluster;
@@ -55,6 +59,7 @@ public final class SetupCommand extends GuidedCommand {
     @Override
     void checkArguments() {
         options.check(this);
+        protection.check(this, options);
         if (cluster != null && !Node.isName(cluster)) {
             throw usage("--cluster must have 1 to 32 lower-case letters, digits and hyphens");
         }
@@ -113,7 +118,9 @@ public final class SetupCommand extends GuidedCommand {
                 .map(addresses::check)
                 .orElseGet(() -> addresses.choose(Addresses.sourceFor(Addresses.ANYWHERE)));
         addresses.requireFreePorts(host);
-        var adjustment = KeyCredential.ifChosen(options, installation, true);
+        var adjustment = options.keyCredential()
+                ? KeyCredential.ifChosen(options, installation, true)
+                : protection.choose(installation);
         Node node = new Node(options.name().orElse("n1"), host, Ports.STANDARD);
         progress("Creating the keys, certificates and configuration of " + node.name() + " at " + host + "...");
         SafeFiles.write(unfinished(installation), label == null ? "first" : label, Access.PRIVATE);
@@ -127,6 +134,7 @@ public final class SetupCommand extends GuidedCommand {
         FirstToken token = new FirstToken(installation);
         String chosen = label == null ? SafeFiles.readText(unfinished(installation)) : label;
         retry.until(Retry.REMOTE, () -> token.initialise(chosen));
+        protection.apply(installation, retry, this::progress);
         saveAdminSettings(AdminApi.asClusterAdmin(installation));
         NodeConf conf = installation.conf().orElseThrow();
         print(Summary.ofSetup(installation, conf, token));

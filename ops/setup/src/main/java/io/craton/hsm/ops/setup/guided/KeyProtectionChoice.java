@@ -1,0 +1,158 @@
+package io.craton.hsm.ops.setup.guided;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.keyring.ProtectionMethod;
+import io.craton.hsm.ops.cli.CliException;
+import io.craton.hsm.ops.cli.SecretSource;
+import io.craton.hsm.ops.setup.cluster.Installation;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.craton.hsm.ops.setup.cluster.NodeFile;
+import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.SafeFiles;
+import io.craton.hsm.ops.setup.files.SetupException;
+import io.craton.hsm.ops.setup.join.AdminApi;
+import java.io.Console;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How {@code setup} protects the cluster key file. Without a choice, the file stays plain and raises an alert. */
+final class KeyProtectionChoice {
+    private static final List<ProtectionMethod> OFFERED =
+            List.of(ProtectionMethod.PASSPHRASE, ProtectionMethod.TPM, ProtectionMethod.FILE);
+
+    private static final String QUESTION = """
+            The cluster key and a node's disk together open every token that is logged in.
+            How do you want to protect the cluster key? You can change this later, also to shares.
+
+              passphrase  Someone enters a passphrase whenever a node starts.
+              tpm         Each node starts by itself with its TPM. A passphrase is for recovery.
+              file        Not at all: anyone who gets a disk also has the key.
+
+            """;
+
+    @Option(
+            names = "--key-protection",
+            paramLabel = "METHOD",
+            description = "How to protect the cluster key: passphrase, tpm, or file to accept a plain file. If omitted,"
+                    + " you are asked. Without a terminal, the file stays plain and raises an alert.")
+    private @Nullable String word;
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description = "Read the passphrase for passphrase or tpm from FILE. If omitted, you are prompted.")
+    private @Nullable String passphraseFile;
+
+    void check(GuidedCommand command, NodeOptions options) {
+        if (word != null && named(word).isEmpty()) {
+            throw command.usage("--key-protection must be passphrase, tpm or file");
+        }
+        if (word != null && options.keyCredential()) {
+            throw command.usage("--key-protection cannot be used with --key-credential");
+        }
+        if (passphraseFile != null
+                && named(word).filter(it -> it != ProtectionMethod.FILE).isEmpty()) {
+            throw command.usage("--passphrase-file needs --key-protection passphrase or tpm");
+        }
+    }
+
+    private static Optional<ProtectionMethod> named(@Nullable String word) {
+        return Optional.ofNullable(word).flatMap(ProtectionMethod::named).filter(OFFERED::contains);
+    }
+
+    /** Asks for the method if necessary, and records it for {@link #apply}. Returns the change to the node's files. */
+    UnaryOperator<Map<NodeFile, byte[]>> choose(Installation installation) {
+        Optional<ProtectionMethod> method = named(word).or(KeyProtectionChoice::ask);
+        SafeFiles.write(
+                pending(installation), method.map(ProtectionMethod::word).orElse(""), Access.PRIVATE);
+        return method.equals(Optional.of(ProtectionMethod.FILE))
+                ? KeyProtectionChoice::acceptingPlainFile
+                : UnaryOperator.identity();
+    }
+
+    private static Optional<ProtectionMethod> ask() {
+        Console console = System.console();
+        if (console == null || !console.isTerminal()) {
+            return Optional.empty();
+        }
+        console.printf("%s", QUESTION);
+        while (true) {
+            String answer = console.readLine("Enter passphrase, tpm or file: ");
+            if (answer == null) {
+                throw new SetupException("no method was entered; run the command again");
+            }
+            if (named(answer.strip()).isPresent()) {
+                return named(answer.strip());
+            }
+        }
+    }
+
+    private static Map<NodeFile, byte[]> acceptingPlainFile(Map<NodeFile, byte[]> files) {
+        Map<NodeFile, byte[]> changed = new EnumMap<>(files);
+        changed.computeIfPresent(
+                NodeFile.CONFIGURATION,
+                (_, text) -> NodeConf.parse(new String(text, UTF_8))
+                        .withoutKeyFileAlert()
+                        .text()
+                        .getBytes(UTF_8));
+        return changed;
+    }
+
+    /** Has the running node protect its key file. An option replaces the method of an interrupted run. */
+    void apply(Installation installation, Retry retry, Consumer<String> progress) throws InterruptedException {
+        Path pending = pending(installation);
+        if (!Files.exists(pending)) {
+            return;
+        }
+        Optional<ProtectionMethod> method = named(word).or(() -> named(SafeFiles.readText(pending)));
+        if (method.isEmpty()) {
+            progress.accept("The cluster key is in a plain file, which raises an alert. Protect it with"
+                    + " \"craton-admin cluster key protect\" (see docs/operate/cluster-key-protection.md).");
+        } else if (method.get() != ProtectionMethod.FILE) {
+            AdminApi api = new AdminApi(installation, "security-officer");
+            protect(api, method.get());
+            retry.until(
+                    Retry.REMOTE,
+                    () -> api.read(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW)
+                                    .path("complete")
+                                    .asBoolean()
+                            ? Optional.empty()
+                            : Optional.of("the node has not rewritten its key file yet"));
+            progress.accept(
+                    "The cluster key file is protected. Keep the passphrase safe: without it, no backup can be restored.");
+        }
+        SafeFiles.delete(pending);
+    }
+
+    private void protect(AdminApi api, ProtectionMethod method) {
+        char[] passphrase = {};
+        try {
+            passphrase =
+                    SecretSource.readNew(passphraseFile, "Passphrase (at least 16 characters)", "--passphrase-file");
+            var _ = api.call(
+                    AdminOperation.CLUSTER_KEY_PROTECT, Map.of("method", method.word(), "passphrase", passphrase));
+        } catch (CliException | SetupException e) {
+            throw new SetupException(
+                    "the cluster key is not protected yet (" + e.getMessage()
+                            + "); run the command again, perhaps with another --key-protection",
+                    e);
+        } finally {
+            Arrays.fill(passphrase, '\0');
+        }
+    }
+
+    private static Path pending(Installation installation) {
+        return installation.configuration().resolve("unfinished-key-protection");
+    }
+}
