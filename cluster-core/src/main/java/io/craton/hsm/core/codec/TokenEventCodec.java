@@ -118,6 +118,7 @@ public final class TokenEventCodec {
                 proto.setObjectDestroyed(TokenObjectDestroyedProto.newBuilder()
                         .setCause(write(it.cause()))
                         .setObject(it.object().value()));
+            case TokenEvent.Duplicated it -> proto.setDuplicated(DuplicateRecords.write(it));
             case TokenEvent.ObjectsAttributed it -> proto.setObjectsAttributed(UsageRecords.write(it));
             case TokenEvent.Restoring it -> proto.setRestoring(RestoreRecords.write(it));
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
@@ -231,6 +232,7 @@ public final class TokenEventCodec {
             case OBJECT_DESTROYED -> event(proto.getObjectDestroyed());
             case APPLICATION_EVICTED -> event(proto.getApplicationEvicted());
             case SESSION_EVICTED -> event(proto.getSessionEvicted());
+            case DUPLICATED -> DuplicateRecords.read(proto.getDuplicated());
             case OBJECTS_ATTRIBUTED -> UsageRecords.read(proto.getObjectsAttributed());
             case RESTORING -> RestoreRecords.read(proto.getRestoring());
             case KEY_STATES_CHANGED -> KeyStateRecords.read(proto.getKeyStatesChanged());

@@ -78,6 +78,7 @@ public final class TokenStateCodec {
         UsageRecords.writeUsers(state.usage(), UsageRecords.writeKeys(state.usage(), statistics, proto));
         KeyStateRecords.write(state.lifecycles().states(), proto);
         LimitRecords.write(state.lifecycles().limits(), proto);
+        DuplicateRecords.write(state.lifecycles().duplicates(), proto);
         RotationRecords.write(state.lifecycles().rotations(), proto);
         proto.setEncryptionsFloor(state.encryptions().floor());
         state.encryptions()
@@ -159,7 +160,8 @@ public final class TokenStateCodec {
                 new KeyLifecycles(
                         KeyStateRecords.read(proto, objects.keySet()),
                         LimitRecords.read(proto, objects.keySet()),
-                        RotationRecords.read(proto, objects.keySet())));
+                        RotationRecords.read(proto, objects.keySet()),
+                        DuplicateRecords.read(proto, objects.keySet())));
         requireConsistency(state);
         return state;
     }

@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -171,5 +172,19 @@ public final class KeyStateDecisions {
             }
         }
         return state.withLifecycles(state.lifecycles().with(states)).restamped();
+    }
+
+    /** Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing. */
+    public static Decision<TokenEvent> duplicate(TokenState state, ObjectHandle object, boolean isBackup) {
+        if (!isBackup && state.object(object).isEmpty()) {
+            return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
+        }
+        Duplicates known = state.lifecycles().duplicates();
+        boolean isKnown = isBackup
+                ? Duplicates.isInBackup(object, known.backedUpTo())
+                : known.copied().contains(object);
+        return isKnown
+                ? Decision.unchanged()
+                : Decision.accepted(new TokenEvent.Duplicated(object, isBackup), Result.NOTHING);
     }
 }

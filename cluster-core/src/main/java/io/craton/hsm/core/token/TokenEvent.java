@@ -114,6 +114,9 @@ public sealed interface TokenEvent {
     /** Follows {@link ObjectsCreated} in the same write, and names the creator. */
     record ObjectsAttributed(List<ObjectHandle> objects, UserAndTime by) implements TokenEvent {}
 
+    /** Committed before the copy or backup is made. See {@link io.craton.hsm.core.lifecycle.Duplicates#with}. */
+    record Duplicated(ObjectHandle object, boolean isBackup) implements TokenEvent {}
+
     record UsesReported(UsageReport report) implements TokenEvent {}
 
     /** Keys changed their state, which requires level 5. A key whose recorded state forbids the change stays as it is. */

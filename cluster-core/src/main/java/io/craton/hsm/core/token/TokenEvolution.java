@@ -80,6 +80,9 @@ final class TokenEvolution {
                                 it.cause(),
                                 Result.NOTHING)
                         .restamped();
+            case TokenEvent.Duplicated it ->
+                state.withLifecycles(
+                        state.lifecycles().with(state.lifecycles().duplicates().with(it.object(), it.isBackup())));
             case TokenEvent.ObjectsAttributed it ->
                 state.withUsage(state.usage().withCreated(it.objects(), it.by()));
             case TokenEvent.Restoring it -> TokenRestore.evolve(state, it);

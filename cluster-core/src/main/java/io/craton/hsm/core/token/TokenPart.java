@@ -2,6 +2,7 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.rotation.KeyVersion;
@@ -87,7 +88,8 @@ public record TokenPart(
                 new KeyLifecycles(
                         new KeyStates(only(keys, all.states().records()), TreePSet.from(destroyed)),
                         new LimitLedger(only(keys, all.limits().keys()), 0),
-                        new RotationLedger(only(keys, all.rotations().versions()))),
+                        new RotationLedger(only(keys, all.rotations().versions())),
+                        Duplicates.NONE),
                 only(keys, token.usage().totals()),
                 new EncryptionLedger(TreePMap.empty(), token.encryptions().floor()));
     }
@@ -122,7 +124,8 @@ public record TokenPart(
                         new LimitLedger(renumbered(lifecycles.limits().keys(), number), 0),
                         RotationLedger.EMPTY.with(lifecycles.rotations().versions().values().stream()
                                 .map(version -> renumbered(version, number))
-                                .toList())),
+                                .toList()),
+                        Duplicates.NONE),
                 renumbered(totals, number),
                 encryptions);
     }
@@ -182,6 +185,7 @@ public record TokenPart(
                                 known.limits().epoch()),
                         known.rotations()
                                 .with(List.copyOf(
-                                        lifecycles.rotations().versions().values()))));
+                                        lifecycles.rotations().versions().values())),
+                        known.duplicates()));
     }
 }

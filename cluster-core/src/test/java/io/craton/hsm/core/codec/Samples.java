@@ -117,6 +117,7 @@ final class Samples {
                             KeyVersion.Stage.CURRENT,
                             1_000,
                             Optional.of(new RotationSchedule(2_000, 500, true, 3_000))))),
+            new TokenEvent.Duplicated(ObjectHandle.ofToken(1), true),
             new TokenEvent.ObjectsAttributed(
                     List.of(OBJECT.handle()), new UserAndTime(new KeyUser("alice", true), 1_000)),
             new TokenEvent.UsesReported(new UsageReport(

@@ -80,6 +80,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
                     TokenEvent.ObjectsAttributed _,
+                    TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.PinUnlocked _,
                     TokenEvent.KeyRotated _,

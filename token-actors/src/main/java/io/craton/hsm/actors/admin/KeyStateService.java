@@ -57,6 +57,16 @@ public final class KeyStateService {
                 .map(answer -> ((Result.Objects) answer.result()).handles());
     }
 
+    /** What the token knows about copies and backups of a key. */
+    public Outcome<TokenReply.DuplicatesRead> duplicates(SlotId slot, ObjectHandle key, long deadlineNanos) {
+        return supported()
+                .flatMap(_ -> tokens.ask(
+                        slot,
+                        deadlineNanos,
+                        replyTo -> new TokenMessage.ReadDuplicates(key, replyTo),
+                        TokenReply.DuplicatesRead.class));
+    }
+
     private Outcome<Outcome.Unit> supported() {
         return isAvailable() ? Outcome.OK : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
     }

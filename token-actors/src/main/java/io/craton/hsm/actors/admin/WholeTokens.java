@@ -55,6 +55,11 @@ public final class WholeTokens {
                 : Decision.refused(Fault.ARGUMENTS_BAD);
     }
 
+    /** See {@link #inReplica(Consensus, SlotId)}. */
+    public TokenState inReplica(SlotId slot) {
+        return inReplica(consensus, slot);
+    }
+
     /** The state of a token in this node's replica. It may be stale. */
     public static TokenState inReplica(Consensus consensus, SlotId slot) {
         TokenState state = TokenState.blank(slot);
@@ -73,7 +78,7 @@ public final class WholeTokens {
      */
     public Outcome<TokenState> read(SlotId slot, ApplicationId user, long deadlineNanos) {
         do {
-            TokenState state = inReplica(consensus, slot);
+            TokenState state = inReplica(slot);
             if (state.login(user).equals(Optional.of(Role.USER))) {
                 return Outcome.done(state);
             }
@@ -85,6 +90,17 @@ public final class WholeTokens {
     /** The data key of a state from {@link #read}, which the caller closes. Empty if the login has ended since. */
     public Optional<DataKey> dataKey(TokenState state) {
         return loginSecrets.dataKey(state);
+    }
+
+    /** Lets the token record that its objects in this state are about to leave it. */
+    public boolean announceBackup(TokenState state) {
+        return state.objects().isEmpty()
+                || tokens.ask(
+                                state.slot(),
+                                System.nanoTime() + STEP_TIMEOUT.toNanos(),
+                                replyTo -> new TokenMessage.Duplicate(
+                                        state.objects().lastKey(), true, replyTo))
+                        instanceof TokenReply.Answer;
     }
 
     /** Begins a restore. Returns the handle that follows the reserved ones; see {@link TokenRestore#decide}. */

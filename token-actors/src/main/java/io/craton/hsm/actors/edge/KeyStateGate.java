@@ -4,6 +4,7 @@ import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.ClusterLevel;
@@ -120,8 +121,34 @@ final class KeyStateGate {
         return all;
     }
 
-    /** The attributes to store for a copy. A copy of a session key inherits the originals of that key. */
+    /** Lets the token record that the value of a key is about to be put into another object, for its statements. */
+    Outcome<Outcome.Unit> announceCopy(Call call, SlotId slot, ObjectHandle handle, Attributes key) {
+        if (handle.isSessionObject() || !holdsKeyMaterial(key) || !linksCopies(call)) {
+            return Outcome.OK;
+        }
+        TokenReply reply =
+                tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.Duplicate(handle, false, replyTo));
+        return reply instanceof TokenReply.Refusal(Fault fault) ? Outcome.refused(fault) : Outcome.OK;
+    }
+
+    private static boolean holdsKeyMaterial(Attributes object) {
+        return object.objectClass().filter(ObjectClass::holdsKeyMaterial).isPresent();
+    }
+
+    /**
+     * The attributes to store for a copy. A copy of a session key inherits the originals of that key. If there are none,
+     * a token copy gets an empty list of them, which still shows that it is a copy.
+     */
     Outcome<Attributes> copied(Call call, ObjectHandle source, Attributes copy) {
+        if (source.isSessionObject()
+                && copy.flag(AttributeType.TOKEN)
+                && holdsKeyMaterial(copy)
+                && !copy.has(AttributeType.VENDOR_COPY_OF)
+                && linksCopies(call)) {
+            return Outcome.done(copy.toBuilder()
+                    .put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY)
+                    .build());
+        }
         boolean isTokenKey = !source.isSessionObject()
                 && copy.objectClass().filter(ObjectClass::isKey).isPresent();
         // A leader can be ahead of this node's level, and its overlay must not be stored.

@@ -151,8 +151,25 @@ final class KeyTransport {
                                 .or(() -> keyPolicy.get().checkDerive(use.mechanism(), sources, attributes)))
                         .map(_ -> ObjectRules.holding(use.mechanism(), sources, attributes)))
                 .map(attributes -> factory.marked(attributes, sources, use.mechanism(), Operation.DERIVE))
+                .flatMap(attributes ->
+                        announceCopies(call, session, use, sources).map(_ -> attributes))
                 .flatMap(attributes -> derived(call, session, use, others, attributes)
                         .flatMap(value -> factory.receive(call, session, attributes, value)));
+    }
+
+    /** A key that contains its sources can be a copy of them with other uses. */
+    private Outcome<Outcome.Unit> announceCopies(
+            Call call, SessionHandle session, OperationSpec use, List<Attributes> sources) {
+        if (!use.mechanism().algorithm().containsBaseKey()) {
+            return Outcome.OK;
+        }
+        List<ObjectHandle> handles = Stream.concat(Stream.of(use.key()), use.parameters().otherKeys().stream())
+                .toList();
+        Outcome<Outcome.Unit> all = ObjectRules.usable(sources.getFirst(), Operation.DERIVE, use.mechanism());
+        for (int i = 0; i < handles.size() && all.isDone(); i++) {
+            all = access.states().announceCopy(call, session.slot(), handles.get(i), sources.get(i));
+        }
+        return all;
     }
 
     private Outcome<ObjectHandle> deriveData(

@@ -245,6 +245,9 @@ final class ObjectFactory {
                         .flatMap(attributes -> sessions.mayBecome(
                                         call, session, resolved.object().attributes(), attributes)
                                 .flatMap(_ -> checked(call, session, attributes)))
+                        .flatMap(attributes -> access.states()
+                                .announceCopy(call, session.slot(), source, attributes)
+                                .map(_ -> attributes))
                         .flatMap(attributes -> placeOne(
                                 call,
                                 session,

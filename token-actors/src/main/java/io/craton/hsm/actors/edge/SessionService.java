@@ -351,6 +351,7 @@ final class SessionService {
                     TokenReply.Statistics _,
                     TokenReply.LeasedKeyState _,
                     TokenReply.KeyStateRead _,
+                    TokenReply.DuplicatesRead _,
                     TokenReply.Busiest _,
                     TokenReply.RotationRefused _,
                     TokenReply.Planned _,

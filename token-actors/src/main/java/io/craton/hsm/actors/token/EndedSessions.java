@@ -104,6 +104,7 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
                     TokenEvent.ObjectsAttributed _,
+                    TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> List.of();
         };

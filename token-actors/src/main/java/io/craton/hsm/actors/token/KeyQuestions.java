@@ -3,11 +3,14 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.admin.DueRotation;
 import io.craton.hsm.actors.admin.KeySummary;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,6 +34,7 @@ final class KeyQuestions {
         return switch (question) {
             case TokenMessage.PlanSuccessor it -> RotationDecisions.plan(keys, it);
             case TokenMessage.ListVersions it -> versions(keys, it.key());
+            case TokenMessage.ReadDuplicates it -> duplicates(keys.state(), it.key());
             case TokenMessage.ListDueRotations _ -> due(keys);
             case TokenMessage.ListInventory it -> inventory(keys, it);
         };
@@ -42,6 +46,13 @@ final class KeyQuestions {
                 : new TokenReply.Versions(keys.ledger().seriesOf(keys.version(key)).stream()
                         .map(it -> keys.summary(it.key()))
                         .toList());
+    }
+
+    private static TokenReply duplicates(TokenState state, ObjectHandle key) {
+        Duplicates known = state.lifecycles().duplicates();
+        return state.object(key).isEmpty()
+                ? new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID)
+                : new TokenReply.DuplicatesRead(known.copied().contains(key), known.backedUpTo());
     }
 
     private static TokenReply due(TokenKeys keys) {

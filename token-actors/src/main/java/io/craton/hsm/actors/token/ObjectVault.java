@@ -177,6 +177,7 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.KeyStatesChanged _,
                         TokenEvent.LimitsChanged _,
                         TokenEvent.ObjectsAttributed _,
+                        TokenEvent.Duplicated _,
                         TokenEvent.UsesReported _,
                         TokenEvent.SealedAgain _ -> {
                     // No object changes. Access to private objects is checked when they are read.

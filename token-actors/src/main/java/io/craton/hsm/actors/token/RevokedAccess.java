@@ -101,6 +101,7 @@ final class RevokedAccess {
                     TokenEvent.ObjectsCreated _,
                     TokenEvent.EncryptionsReserved _,
                     TokenEvent.ObjectsAttributed _,
+                    TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> {
                 // These revoke nothing, but lease holders still get the new stamp.

@@ -11,6 +11,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.KeyStateDecisions;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
@@ -233,6 +234,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 enqueue(now -> reader.changed(now, it, environment.time().millis()), answering(true, it.replyTo()));
             case TokenMessage.RestoreToken it ->
                 enqueue(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
+            case TokenMessage.Duplicate it ->
+                enqueue(
+                        now -> KeyStateDecisions.duplicate(now, it.object(), it.isBackup()),
+                        answering(false, it.replyTo()));
             case TokenMessage.ChangeKeyState it -> changeKeyState(it);
             case TokenMessage.ReserveEncryptions it ->
                 enqueue(

@@ -187,6 +187,11 @@ public sealed interface TokenMessage extends ClusterMessage {
 
     record ListVersions(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutKeys {}
 
+    record ReadDuplicates(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutKeys {}
+
+    /** Announces a copy of a key, or a token backup up to an object. */
+    record Duplicate(ObjectHandle object, boolean isBackup, ActorRef<TokenReply> replyTo) implements Asked {}
+
     record ListDueRotations(ActorRef<TokenReply> replyTo) implements AboutKeys {}
 
     /** Requests at most {@code limit} keys, starting after {@code after}. */

@@ -136,4 +136,7 @@ public sealed interface TokenReply extends ClusterMessage {
 
     /** @param grant identifies the grant when the lease is released */
     record Renewed(long term, long stamp, long grant) implements TokenReply {}
+
+    /** See {@link io.craton.hsm.core.lifecycle.Duplicates}. */
+    record DuplicatesRead(boolean hasCopies, Optional<ObjectHandle> backedUpTo) implements TokenReply {}
 }

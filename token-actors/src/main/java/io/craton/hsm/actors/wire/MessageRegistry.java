@@ -280,7 +280,10 @@ public final class MessageRegistry {
             new Entry(608, StateChange.class),
             new Entry(609, StateRecord.class),
             new Entry(610, KeyValidity.class),
-            new Entry(611, KeyStatus.class));
+            new Entry(611, KeyStatus.class),
+            new Entry(616, TokenMessage.Duplicate.class),
+            new Entry(617, TokenMessage.ReadDuplicates.class),
+            new Entry(618, TokenReply.DuplicatesRead.class));
 
     /** 500 to 599: cluster-wide states. */
     private static final List<Entry> AGREED = List.of(

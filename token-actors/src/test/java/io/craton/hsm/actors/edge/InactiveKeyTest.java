@@ -4,7 +4,9 @@ import static io.craton.hsm.actors.edge.StateFixture.DATA;
 import static io.craton.hsm.actors.edge.StateFixture.flags;
 import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.actors.AttributeAnswer;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.Input;
 import io.craton.hsm.actors.KeyPairHandles;
@@ -18,6 +20,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import java.nio.charset.StandardCharsets;
@@ -89,6 +92,15 @@ class InactiveKeyTest {
         assertRefused(keys.copy(key, false, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
         assertRefused(keys.copy(earlierCopy, false, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
         done(keys.set(key, Attributes.builder().put(AttributeType.SIGN, false).build()));
+    }
+
+    @Test
+    void showsThatATokenKeyIsACopyOfASessionKey() {
+        created.add(done(keys.copy(keys.macKey(false, Attributes.NONE), true, Attributes.NONE)));
+
+        assertThat(done(keys.ask(new HsmRequest.GetAttributes(
+                        keys.session, created.getLast(), List.of(AttributeType.VENDOR_COPY_OF)))))
+                .containsExactly(new AttributeAnswer.Value(AttributeValue.of(Octets.EMPTY)));
     }
 
     @Test

@@ -218,6 +218,8 @@ class TravellingMessagesTest {
                 new TokenMessage.RestoreToken(Octets.wrap(new byte[] {1}), OBJECT, replyTo),
                 new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
                 new TokenMessage.NeedsLoginSecret(BLOB, replyTo),
+                new TokenMessage.Duplicate(OBJECT, true, replyTo),
+                new TokenMessage.ReadDuplicates(OBJECT, replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", replyTo),
                 new TokenMessage.LeaseObject(APPLICATION, SESSION, OBJECT, "n2", true, 9, replyTo),
@@ -307,6 +309,7 @@ class TravellingMessagesTest {
                         true,
                         new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty()),
                         KeyValidity.UNRESTRICTED)),
+                new TokenReply.DuplicatesRead(true, Optional.of(OBJECT)),
                 new TokenReply.SealedAgain(3),
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,

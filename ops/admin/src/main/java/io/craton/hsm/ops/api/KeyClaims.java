@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.actors.admin.KeyLimitService;
 import io.craton.hsm.actors.admin.ObjectSummary;
+import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.attest.StatementFormat;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.MerkleHash;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -33,7 +36,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** What a statement says about a private or secret key. It reads no other object, because applications can forge those. */
+/**
+ * What a statement says about the value of a private or secret key, with all its copies. It reads no other object,
+ * because applications can forge those.
+ */
 record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
     /** The statistics and the audit record take their times from the same clock, during one request. */
     private static final Duration CREATION_WINDOW = Duration.ofMinutes(1);
@@ -55,12 +61,20 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
                             .put("serial", token.view().serial());
                     ObjectNode about = claims.putObject("key");
                     identity(about);
-                    protection(about, origin(key.attributes()));
+
                     Optional.ofNullable(statistics.get(key.object()))
                             .flatMap(it -> it.totals().created())
                             .ifPresent(created -> creation(about.putObject("created"), created));
+                    // Copies are read last: one that was made since the attributes were read is then included.
                     return state(about, KeyValidity.of(key.attributes()))
-                            .then(_ -> limits(about, type.equals(StatementFormat.KEY_USAGE)))
+                            .then(_ -> isCopy()
+                                    ? RouteResult.of(about)
+                                    : limits(about, type.equals(StatementFormat.KEY_USAGE)))
+                            .then(_ -> RouteResult.of(
+                                    access.admin()
+                                            .keyStates()
+                                            .duplicates(access.slot(), key.object(), access.deadlineNanos()),
+                                    duplicates -> protection(about, duplicates)))
                             .then(_ -> RouteResult.of(claims));
                 }));
     }
@@ -89,21 +103,45 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
     }
 
     /** PKCS#11 lets a derived key inherit the history of its base key, although the other party knows its value. */
-    private void protection(ObjectNode about, String origin) {
+    private ObjectNode protection(ObjectNode about, TokenReply.DuplicatesRead duplicates) {
         Attributes attributes = key.attributes();
-        boolean isGenerated = origin.equals("generated");
+        String origin = origin(attributes);
+        boolean isInBackup = isInBackup(duplicates.backedUpTo());
+        boolean isConfined = origin.equals("generated") && !isInBackup;
+        boolean isAlone = !isCopy() && !duplicates.hasCopies();
         about.put("origin", origin)
-                .put("sensitive", attributes.flag(AttributeType.SENSITIVE))
-                .put("alwaysSensitive", isGenerated && attributes.flag(AttributeType.ALWAYS_SENSITIVE))
+                .put("isCopy", isCopy())
+                .put("hasCopies", duplicates.hasCopies())
+                .put("inTokenBackup", isInBackup)
+                .put("alwaysSensitive", isConfined && attributes.flag(AttributeType.ALWAYS_SENSITIVE))
+                .put("neverExtractable", isConfined && attributes.flag(AttributeType.NEVER_EXTRACTABLE))
+                .put("createdInApprovedMode", attributes.flag(AttributeType.VENDOR_FIPS_APPROVED))
+                .put("transportKey", isConfined && isAlone && TransportKeys.isOwn(attributes));
+        if (isAlone) {
+            restrictions(about, attributes);
+        }
+        return about;
+    }
+
+    private boolean isCopy() {
+        return key.attributes().has(AttributeType.VENDOR_COPY_OF);
+    }
+
+    /** Any older object may have the value of a copy. Backups leave out stateful keys. */
+    private boolean isInBackup(Optional<ObjectHandle> backedUpTo) {
+        return !key.attributes().keyType().orElseThrow().isStateful()
+                && (isCopy() ? backedUpTo.isPresent() : Duplicates.isInBackup(key.object(), backedUpTo));
+    }
+
+    /** These attributes bind only this object, so they describe the key only if no other object has its value. */
+    private static void restrictions(ObjectNode about, Attributes attributes) {
+        about.put("sensitive", attributes.flag(AttributeType.SENSITIVE))
                 .put("extractable", attributes.flag(AttributeType.EXTRACTABLE))
-                .put("neverExtractable", isGenerated && attributes.flag(AttributeType.NEVER_EXTRACTABLE))
                 .put("private", attributes.flag(AttributeType.PRIVATE))
                 .put("modifiable", attributes.flag(AttributeType.MODIFIABLE))
                 .put("copyable", attributes.flag(AttributeType.COPYABLE))
                 .put("alwaysAuthenticate", attributes.flag(AttributeType.ALWAYS_AUTHENTICATE))
-                .put("wrapWithTrusted", attributes.flag(AttributeType.WRAP_WITH_TRUSTED))
-                .put("createdInApprovedMode", attributes.flag(AttributeType.VENDOR_FIPS_APPROVED))
-                .put("transportKey", isGenerated && TransportKeys.isOwn(attributes));
+                .put("wrapWithTrusted", attributes.flag(AttributeType.WRAP_WITH_TRUSTED));
         ArrayNode usages = about.putArray("usages");
         USAGES.stream().filter(attributes::flag).map(ObjectView::word).forEach(usages::add);
         ArrayNode mechanisms = about.putArray("allowedMechanisms");

@@ -20,6 +20,7 @@ import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
@@ -30,7 +31,10 @@ import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.ops.backup.TokenBackupKey;
+import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.io.OutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -162,6 +166,62 @@ class AttestationTest {
                         "\"origin\":\"imported-or-derived\"",
                         "\"neverExtractable\":false",
                         "\"alwaysSensitive\":false");
+    }
+
+    @Test
+    void claimsNoRestrictionsForACopyOrItsOriginal() throws Exception {
+        selfSign();
+        String original = keys.generate("ec", "original");
+        assertThat(claims(original).path("key").toString()).contains("\"hasCopies\":false", "\"usages\":[\"sign\"");
+
+        keys.as(
+                "app",
+                1,
+                session -> new HsmRequest.CopyObject(
+                        session, handle(original), Template.of(named("copy").build())));
+
+        JsonNode ofOriginal = claims(original).path("key");
+        JsonNode ofCopy = claims(keys.labelled("copy")).path("key");
+        assertThat(ofOriginal.toString())
+                .contains("\"isCopy\":false", "\"hasCopies\":true", "\"neverExtractable\":true");
+        assertThat(ofCopy.toString()).contains("\"isCopy\":true").doesNotContain("limits");
+        assertThat(List.of(ofOriginal, ofCopy)).noneMatch(key -> key.has("usages") || key.has("copyable"));
+    }
+
+    @Test
+    void knowsOfCopiesInSessionsAndInDerivedKeys() throws Exception {
+        selfSign();
+        String copied = keys.generate("aes", "copied");
+        String base = done(keys.call(
+                        AdminOperation.KEY_GENERATE, "", Map.of("type", "aes", "label", "base", "usage", "derive")))
+                .path("key")
+                .asText();
+        Template inSession =
+                Template.of(Attributes.builder().put(AttributeType.TOKEN, false).build());
+        OperationSpec use = new OperationSpec(
+                Mechanism.XOR_BASE_AND_DATA, new MechanismParameters.Data(Octets.wrap(new byte[32])), handle(base));
+
+        keys.as("app", 1, session -> new HsmRequest.CopyObject(session, handle(copied), inSession));
+        keys.as("app", 1, session -> new HsmRequest.DeriveKey(session, use, inSession));
+
+        assertThat(claims(copied).at("/key/hasCopies").booleanValue()).isTrue();
+        assertThat(claims(base).at("/key/hasCopies").booleanValue()).isTrue();
+    }
+
+    @Test
+    void doesNotCallAKeyInATokenBackupNeverExtractable() throws Exception {
+        selfSign();
+        String older = keys.generate("ec", "older");
+        TokenBackups backups = keys.node().tokenBackups().orElseThrow();
+        try (TokenBackupKey key = TokenBackupKey.withShares(backups.crypto(), 2, 2)) {
+            backups.write(backups.tokens().inReplica(new SlotId(0)), key, OutputStream.nullOutputStream());
+        }
+        String newer = keys.generate("ec", "newer");
+
+        assertThat(claims(older).path("key").toString())
+                .contains("\"inTokenBackup\":true", "\"neverExtractable\":false", "\"alwaysSensitive\":false");
+        assertThat(claims(newer).path("key").toString())
+                .contains("\"inTokenBackup\":false", "\"neverExtractable\":true");
     }
 
     @Test

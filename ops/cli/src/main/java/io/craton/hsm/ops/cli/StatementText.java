@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 /** A verified statement for people. */
 final class StatementText {
+    private static final String UNKNOWN = "unknown, because it can differ between copies";
+
     private final StringBuilder text = new StringBuilder();
 
     private StatementText() {}
@@ -49,23 +51,38 @@ final class StatementText {
                         + key.path("handle").asText() + ")");
         add("Fingerprint", key.path("fingerprint").asText());
         add("Origin", key.path("origin").asText());
-        add(
-                "Extractable",
-                key.path("extractable").asBoolean()
-                        ? "yes"
-                        : key.path("neverExtractable").asBoolean() ? "never" : "not now, but it may exist elsewhere");
-        add(
-                "Sensitive",
-                key.path("alwaysSensitive").asBoolean()
-                        ? "always"
-                        : key.path("sensitive").asBoolean() ? "now" : "no");
-        add(
-                "Usages",
-                ClusterText.joined(key.path("usages"))
-                        + (key.path("modifiable").asBoolean() ? " (can be changed)" : ""));
+        protection(key);
         add("State", key.path("state").asText());
         limits(key);
         creation(key.path("created"));
+    }
+
+    private void protection(JsonNode key) {
+        add(
+                "Copies",
+                key.path("isCopy").asBoolean()
+                        ? "this is a copy"
+                        : key.path("hasCopies").asBoolean() ? "it was copied" : "");
+        add("Backup", key.path("inTokenBackup").asBoolean() ? "exported in a token backup" : "");
+        if (key.path("neverExtractable").asBoolean()) {
+            add("Extractable", "never");
+        } else {
+            add("Extractable", now(key.path("extractable"), "yes", "not now, but it may exist elsewhere"));
+        }
+        add("Sensitive", key.path("alwaysSensitive").asBoolean() ? "always" : now(key.path("sensitive"), "now", "no"));
+        add(
+                "Usages",
+                key.has("usages")
+                        ? ClusterText.joined(key.path("usages"))
+                                + (key.path("modifiable").asBoolean() ? " (can be changed)" : "")
+                        : UNKNOWN);
+    }
+
+    private static String now(JsonNode flag, String ifTrue, String ifFalse) {
+        if (flag.isMissingNode()) {
+            return UNKNOWN;
+        }
+        return flag.asBoolean() ? ifTrue : ifFalse;
     }
 
     private void limits(JsonNode key) {

@@ -68,6 +68,10 @@ public record TokenBackups(
     public TokenManifest write(TokenState token, TokenBackupKey key, OutputStream out) throws IOException {
         try (DataKey dataKey =
                 tokens.dataKey(token).orElseThrow(() -> new IOException("the login to the token has ended"))) {
+            if (!tokens.announceBackup(token)) {
+                throw new IOException(
+                        "the token cannot record the backup now; check 'craton-admin status' and try again");
+            }
             return write(token, dataKey, key, out);
         }
     }

@@ -1,0 +1,34 @@
+package io.craton.hsm.core.lifecycle;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import java.util.Optional;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePSet;
+
+/**
+ * Which token keys have had their value put into something else, so that their own attributes and counters no longer
+ * describe every use of it. Nothing takes this back. Immutable.
+ *
+ * @param copied the existing keys that were copied, or made part of a derived key
+ * @param backedUpTo the newest object of any token backup; handles only increase
+ */
+public record Duplicates(PSortedSet<ObjectHandle> copied, Optional<ObjectHandle> backedUpTo) {
+    public static final Duplicates NONE = new Duplicates(TreePSet.empty(), Optional.empty());
+
+    /** @param isBackup true for a token backup of this object and all older ones, false for a copy of this key */
+    public Duplicates with(ObjectHandle object, boolean isBackup) {
+        if (!isBackup) {
+            return new Duplicates(copied.plus(object), backedUpTo);
+        }
+        return isInBackup(object, backedUpTo) ? this : new Duplicates(copied, Optional.of(object));
+    }
+
+    public static boolean isInBackup(ObjectHandle object, Optional<ObjectHandle> backedUpTo) {
+        return backedUpTo.filter(newest -> newest.compareTo(object) >= 0).isPresent();
+    }
+
+    /** What remains after the object was destroyed. */
+    public Duplicates without(ObjectHandle object) {
+        return new Duplicates(copied.minus(object), backedUpTo);
+    }
+}
