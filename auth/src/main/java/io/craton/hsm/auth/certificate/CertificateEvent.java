@@ -6,6 +6,6 @@ public sealed interface CertificateEvent {
 
     record Revoked(CertificateRevocation revocation) implements CertificateEvent {}
 
-    /** Changes nothing. It is written to encrypt the registry with a new cluster key. */
+    /** Changes nothing. It is written to encrypt the registry with a new cluster key, and as a fence. */
     record Renewed() implements CertificateEvent {}
 }

@@ -106,6 +106,18 @@ public final class AgreedState<S, E> {
     }
 
     /**
+     * Reads the state and commits an event that changes nothing, so that every change that is under way is computed
+     * again. If changes of two states each fence the other state while they decide, at least one of them sees the other.
+     *
+     * @param unchanged returns an event that leaves the state as it is
+     */
+    public S fence(Duration timeout, Function<S, E> unchanged) throws UnavailableException {
+        // Starting from an older version, an earlier fence could be mistaken for this one.
+        var _ = refresh(timeout);
+        return change(timeout, state -> new Change<>(List.of(unchanged.apply(state)), state));
+    }
+
+    /**
      * Commits a change and takes a snapshot after it, which supersedes everything persisted before.
      *
      * @param decide returns at least one event, which may be one that changes nothing

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param parameters the path variables, by name
  * @param request the query of a GET or DELETE request, otherwise the body
  * @param deadlineNanos on the clock of {@link System#nanoTime}
+ * @param clearance the approvals that the call has
  */
 public record ApiCall<Q>(
         String requestId,
@@ -23,7 +24,12 @@ public record ApiCall<Q>(
         Optional<Operator> operator,
         Map<String, String> parameters,
         Q request,
-        long deadlineNanos) {
+        long deadlineNanos, Clearance clearance) {
+    /** A call without approvals. */
+    public ApiCall(String requestId, String source, List<X509Certificate> chain, Optional<Operator> operator, Map<String, String> parameters, Q request, long deadlineNanos) {
+        this(requestId, source, chain, operator, parameters, request, deadlineNanos, Clearance.NONE);
+    }
+
     /** The value of a path variable. */
     public String parameter(String name) {
         String value = parameters.get(name);
@@ -34,7 +40,11 @@ public record ApiCall<Q>(
     }
 
     ApiCall<Q> withDeadline(long newDeadlineNanos) {
-        return new ApiCall<>(requestId, source, chain, operator, parameters, request, newDeadlineNanos);
+        return new ApiCall<>(requestId, source, chain, operator, parameters, request, newDeadlineNanos, clearance);
+    }
+
+    ApiCall<Q> approvedAs(ChangeSummary change, int approvals) {
+        return new ApiCall<>(requestId, source, chain, operator, parameters, request, deadlineNanos, new Clearance(approvals, Optional.of(change)));
     }
 
     /** The authenticated caller. Not available on open routes. */

@@ -65,7 +65,7 @@ final class ApprovalGate {
 
     private int needed(Route<?, ?> route, ApiCall<?> call) {
         return node.operatorSettings()
-                .map(service -> SeparationOfDuties.needed(node, service, route.operation(), call))
+                .map(service -> SeparationOfDuties.needed(route.operation(), new Proposal(node, CertificateDuties.of(service), call)))
                 .orElseGet(() -> approvers.getOrDefault(route.operation(), 0));
     }
 
@@ -75,13 +75,12 @@ final class ApprovalGate {
             return Parameters.noSuch("token session on this node, or it belongs to another operator");
         }
         RequestText text = RequestText.of(route, parameters.get(), call.request());
-        return route.describe(call)
-                .then(summary ->
-                        ask(route, needed, call, text, text.with(summary).joined()));
+        return route.describe(call).then(summary -> ask(route, needed, call, text, summary));
     }
 
     private <Q extends Record, R> RouteResult<R> ask(
-            Route<Q, R> route, int needed, ApiCall<Q> call, RequestText text, String described) {
+            Route<Q, R> route, int needed, ApiCall<Q> call, RequestText text, ChangeSummary summary) {
+        String described = text.with(summary).joined();
         if (described.length() > ApprovalLimits.MAX_TEXT_CHARS) {
             return RouteResult.refused(
                     ProblemKind.TOO_LARGE,
@@ -105,8 +104,8 @@ final class ApprovalGate {
                     }
                     yield new RouteResult.Pending<>(PendingApproval.of(route.operation(), stored, previous));
                 }
-                case ApprovalStatus.Started(StoredRequest stored) -> execute(approvals, route, call, stored);
-                case ApprovalStatus.AlreadyExecuted(StoredRequest stored) ->
+                case ApprovalStatus.Started(StoredRequest stored) -> execute(approvals, route, call, summary, stored);
+ case ApprovalStatus.AlreadyExecuted(StoredRequest stored) ->
                     RouteResult.refused(
                             ProblemKind.CONFLICT,
                             "You already made this request (" + stored.id() + "). "
@@ -165,7 +164,7 @@ final class ApprovalGate {
             }
             return audit.handle(
                     route.handledBy(
-                            call -> unchanged(route, call, stored).then(_ -> claimAndExecute(route, call, stored))),
+                            call -> unchanged(route, call, stored).then(summary -> claimAndExecute(route, call, summary, stored))),
                     new ApiCall<>(
                             original.requestId(),
                             original.source(),
@@ -178,13 +177,13 @@ final class ApprovalGate {
     }
 
     /** Refuses a change that would now do something other than what its approvers were told. */
-    private static <Q extends Record> RouteResult<ChangeText> unchanged(
+    private static <Q extends Record> RouteResult<ChangeSummary> unchanged(
             Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
         return route.describe(call).then(summary -> {
             ChangeText now =
                     RequestText.of(route, call.parameters(), call.request()).with(summary);
             return now.joined().equals(stored.request().text())
-                    ? RouteResult.of(now)
+                    ? RouteResult.of(summary)
                     : RouteResult.refused(
                             ProblemKind.CONFLICT,
                             ApprovalEntry.OUTDATED + "What it refers to has changed, and it would now do this: "
@@ -193,12 +192,12 @@ final class ApprovalGate {
     }
 
     private <Q extends Record, R> RouteResult<R> claimAndExecute(
-            Route<Q, R> route, ApiCall<Q> call, StoredRequest stored) {
+            Route<Q, R> route, ApiCall<Q> call, ChangeSummary summary, StoredRequest stored) {
         return OptionalServices.ofApprovals(
                 node,
                 approvals -> approvals.begin(stored, call.requestId()) instanceof ApprovalDecision.Refused(Fault fault)
                         ? ApprovalResource.refused(fault)
-                        : execute(approvals, route, call, stored));
+                        : execute(approvals, route, call, summary, stored));
     }
 
     /**
@@ -206,8 +205,8 @@ final class ApprovalGate {
      * failure the change may have been made, so the claim is never released.
      */
     private static <Q extends Record, R> RouteResult<R> execute(
-            ApprovalService approvals, Route<Q, R> route, ApiCall<Q> call, StoredRequest stored) {
-        RouteResult<R> result = route.handler().handle(call);
+            ApprovalService approvals, Route<Q, R> route, ApiCall<Q> call, ChangeSummary summary, StoredRequest stored) {
+        RouteResult<R> result = route.handler().handle(call.approvedAs(summary, stored.request().needed()));
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))) {
             approvals.finish(stored, call.requestId(), true);
         } else if (problem.status() < ProblemKind.DEFECT.status()) {

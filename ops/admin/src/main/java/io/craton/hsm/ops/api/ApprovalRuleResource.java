@@ -44,7 +44,7 @@ final class ApprovalRuleResource {
                         operation.id(),
                         operation.title(),
                         now.approvers(operation),
-                        SeparationOfDuties.builtIn(now, operation)))
+                        ApprovalGuards.ofEveryCall(operation, now)))
                 .sorted(Comparator.comparing(RuleEntry::operation))
                 .toList());
     }

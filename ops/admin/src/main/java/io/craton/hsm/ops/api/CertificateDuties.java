@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import java.util.List;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.PermissionTable;
@@ -72,47 +73,13 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
                         : it.name().equals(assignee.name()));
     }
 
-    /**
-     * The approvals that enrolling needs, apart from its own rule. A second identity could request what the caller then
-     * approves, so it needs as many as any rule.
-     *
-     * @param hasSignedIn whether the cluster knows sign-ins or a second factor under the certificate's name
-     */
-    int neededToEnrol(EnrolledCertificate certificate, ApiCall<?> call, boolean hasSignedIn) {
-        if (isRenewal(certificate, call)) {
-            return 0;
-        }
-        boolean isSensitive =
-                hasSignedIn || isKnown(certificate.holder()) || isGain(rolesOf(certificate), call.caller());
-        return Math.max(rules.settings().mostApprovers(), isSensitive ? 1 : 0);
-    }
-
-    /** The approvals that granting roles needs, if they would go to a certificate that the caller has, or has enrolled. */
-    int neededToGrant(RoleResource.Assignment grant, Operator caller) {
-        boolean reachesOwn = assignee(grant).stream()
-                .flatMap(this::holders)
-                .anyMatch(it ->
-                        it.createdBy().isSamePerson(caller.id()) || it.holder().isSamePerson(caller.id()));
-        Collection<Role> roles = grant.roles().stream()
-                .flatMap(label -> Role.withLabel(String.valueOf(label)).stream())
-                .toList();
-        return reachesOwn ? Math.max(rules.settings().mostApprovers(), isGain(roles, caller) ? 1 : 0) : 0;
-    }
-
-    /** Empty if the grant is invalid, and will be refused. */
-    private Optional<Assignee> assignee(RoleResource.Assignment grant) {
+    /** The valid enrolled certificates that get the roles of a grant. None if the grant is invalid, and will be refused. */
+    List<EnrolledCertificate> reachedBy(RoleResource.Assignment grant) {
         try {
-            return Optional.of(grant.assignee(rules.settings()));
+            return holders(grant.assignee(rules.settings())).toList();
         } catch (IllegalArgumentException e) {
-            return Optional.empty();
+            return List.of();
         }
-    }
-
-    /** A second security officer could grant the caller any role, and a second approver could approve their requests. */
-    private static boolean isGain(Collection<Role> roles, Operator caller) {
-        return !PermissionTable.of(caller.roles()).containsAll(PermissionTable.of(Set.copyOf(roles)))
-                || roles.contains(Role.SECURITY_OFFICER)
-                || roles.contains(Role.APPROVER);
     }
 
     /** Whether certificates or roles exist under this name. */

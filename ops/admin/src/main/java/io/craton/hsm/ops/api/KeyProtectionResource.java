@@ -109,7 +109,7 @@ final class KeyProtectionResource {
                                 call -> checked(
                                         call.request(),
                                         it -> ask(node, service -> usable(node, service, it.method()))
-                                                .then(_ -> ask(node, service -> protect(service, it, call.request())))))
+                                                .then(_ -> ask(node, service -> protect(service, it, call)))))
                         .describedBy(
                                 call -> checked(call.request(), it -> RouteResult.of(ChangeSummary.of(words(it))))));
     }
@@ -190,10 +190,9 @@ final class KeyProtectionResource {
         return RouteResult.of(Route.Done.DONE);
     }
 
-    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, Switch request)
-            throws UnavailableException {
-        Pin passphrase = request.passphrase();
-        Pin shares = request.shares();
+    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, ApiCall<Switch> call) throws UnavailableException {
+ Pin passphrase = call.request().passphrase();
+ Pin shares = call.request().shares();
         Optional<KeyLock> lock = Optional.empty();
         if (passphrase != null) {
             int characters = passphrase.length();
@@ -213,7 +212,9 @@ final class KeyProtectionResource {
                 return malformed("The shares cannot be used: " + e.getMessage() + ".");
             }
         }
-        return RouteResult.of(view(service, service.switchTo(change.method(), lock)));
+        return service.switchTo(change.method(), lock, call.clearance().approvals() > 0)
+                .map(switched -> RouteResult.of(view(service, switched)))
+                .orElseGet(() -> RouteResult.refused(ProblemKind.CONFLICT, Clearance.OVERTAKEN));
     }
 
     private static boolean hasLineBreak(Secret secret) {

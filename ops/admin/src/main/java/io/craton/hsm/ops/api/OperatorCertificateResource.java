@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import static io.craton.hsm.ops.api.ChangeSummary.quote;
 
 import io.craton.hsm.actors.agreed.AgreedState.Change;
@@ -97,18 +98,6 @@ final class OperatorCertificateResource {
                                         "Revoke " + subject(revocation) + " and end their sign-ins"))))));
     }
 
-    /** See {@link CertificateDuties#neededToEnrol}. A request that cannot be judged needs an approval. */
-    static int neededToEnrol(NodeAccess node, CertificateDuties duties, CertificateEnrolment request, ApiCall<?> call) {
-        if (!(parse(request, call) instanceof RouteResult.Value<EnrolledCertificate>(var certificate))) {
-            return 1;
-        }
-        RouteResult<Boolean> known = OptionalServices.ofSignIn(node, signIn -> {
-            OperatorRegister.Entry entry = signIn.register().find(certificate.holder());
-            return RouteResult.of(entry.secondFactor() || !entry.sessions().isEmpty());
-        });
-        return duties.neededToEnrol(certificate, call, !known.equals(RouteResult.of(false)));
-    }
-
     private interface Work<R> {
         RouteResult<R> with(OperatorSettingsService service) throws UnavailableException;
     }
@@ -122,7 +111,7 @@ final class OperatorCertificateResource {
             return service.get().certificates().isEnabled()
                     ? work.with(service.get())
                     : RouteResult.upgradeRequired(node);
-        } catch (UnavailableException e) {
+        } catch (UnavailableException | OperatorStateUnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
         }
     }
@@ -152,7 +141,7 @@ final class OperatorCertificateResource {
                 OperatorEntry.time(it.createdMillis()));
     }
 
-    private static RouteResult<EnrolledCertificate> parse(CertificateEnrolment request, ApiCall<?> call) {
+    static RouteResult<EnrolledCertificate> parse(CertificateEnrolment request, ApiCall<?> call) {
         String pem = request.certificate();
         if (pem.length() > MAX_PEM_CHARS
                 || pem.contains("PRIVATE KEY")
@@ -218,29 +207,36 @@ final class OperatorCertificateResource {
 
     private static RouteResult<ChangeSummary> describeEnrolment(
             CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
-        return check(duties, call)
-                .then(certificate ->
-                        RouteResult.of(ChangeSummary.of("Enrol a certificate for " + terms(duties, certificate)
+        return check(duties, call).then(certificate -> RouteResult.of(summary(duties, certificate)));
+    }
+
+    private static ChangeSummary summary(CertificateDuties duties, EnrolledCertificate certificate) {
+        return ChangeSummary.of("Enrol a certificate for " + terms(duties, certificate)
                                         + (duties.isKnown(certificate.holder()) ? "; this name is already in use" : "")
                                         + "; check that " + quote(certificate.name()) + " created it: SHA-256 "
                                         + certificate.fingerprint().toHex())
                                 .basedOn(duties.registry().revocations().stream()
                                         .filter(it -> it.isOf(certificate.name()))
                                         .map(CertificateRevocation::atMillis)
-                                        .toList())));
+                                        .toList());
     }
 
-    private static RouteResult<CertificatesChanged> enrol(
+    private RouteResult<CertificatesChanged> enrol(
             OperatorSettingsService service, ApiCall<CertificateEnrolment> call) throws UnavailableException {
-        var rules = service.current();
         return service.certificates().change(registry -> {
-            CertificateDuties duties = new CertificateDuties(rules, registry);
+            CertificateDuties duties = new CertificateDuties(service.fence(), registry);
             return change(
-                    check(duties, call),
+                    check(duties, call).then(certificate -> cleared(duties, certificate, call)),
                     CertificateEvent.Enrolled::new,
                     certificate -> "Certificate enrolled for " + terms(duties, certificate) + ", with serial number "
                             + certificate.serial() + ".");
         });
+    }
+
+    private RouteResult<EnrolledCertificate> cleared(CertificateDuties duties, EnrolledCertificate certificate, ApiCall<?> call) {
+        return SeparationOfDuties.isCleared(AdminOperation.OPERATOR_CERTIFICATE_CREATE, new Proposal(node, duties, call), summary(duties, certificate))
+                ? RouteResult.of(certificate)
+                : RouteResult.refused(ProblemKind.CONFLICT, Clearance.OVERTAKEN);
     }
 
     private static <T> Change<CertificateEvent, RouteResult<CertificatesChanged>> change(

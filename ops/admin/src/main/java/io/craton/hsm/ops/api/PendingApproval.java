@@ -34,6 +34,7 @@ public record PendingApproval(String approval, String description, int needed, i
                 until,
                 "Request " + stored.id() + ": " + ApprovalEntry.description(request) + ". "
                         + ApprovalEntry.describe(request) + " It expires at " + until + ". "
+                        + "Approvers need the role approver and a role that allows the change. "
                         + (operation.executesOnApproval()
                                 ? "The last approval executes it."
                                 : "After the last approval, repeat exactly the same request.")

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
@@ -53,7 +54,10 @@ final class RoleResource {
 
     record Roles(List<String> roles, List<PermissionEntry> permissions, List<Assignment> assignments) {}
 
-    private final SettingsRoutes settings;
+    /** Keeps a description below the size limit of an approval request. */
+ private static final int MAX_LISTED_HOLDERS = 4;
+
+ private final SettingsRoutes settings;
 
     RoleResource(NodeAccess node) {
         this.settings = new SettingsRoutes(node);
@@ -62,7 +66,7 @@ final class RoleResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 settings.read(AdminOperation.ROLE_LIST, Roles.class, RoleResource::list),
-                settings.change(AdminOperation.ROLE_GRANT, Assignment.class, RoleResource::grant),
+                settings.changeWithCertificates(AdminOperation.ROLE_GRANT, Assignment.class, RoleResource::grant),
                 settings.change(AdminOperation.ROLE_REVOKE, Assignment.class, RoleResource::revoke));
     }
 
@@ -91,7 +95,8 @@ final class RoleResource {
                         .toList());
     }
 
-    private static Edit grant(OperatorSettings now, ApiCall<Assignment> call) {
+    private static Edit grant(CertificateDuties duties, ApiCall<Assignment> call) {
+ OperatorSettings now = duties.rules().settings();
         Assignee assignee = assignee(now, call.request());
         Set<Role> granted = ApiSettings.roles(call.request().roles());
         if (assignee.mayInclude(call.caller())) {
@@ -101,7 +106,20 @@ final class RoleResource {
         }
         Set<Role> roles = EnumSet.copyOf(granted);
         roles.addAll(now.rolesOf(assignee));
-        return edit(now, assignee, roles, "Grant " + words(granted) + " to ");
+        Edit edit = edit(now, assignee, roles, "Grant " + words(granted) + " to ");
+        return new Edit(edit.settings(), withHolders(edit.summary(), duties.reachedBy(call.request())), edit.done());
+    }
+
+    /** Approvers must know who gets the roles: anyone may have enrolled a viewer in a group that had none yet. */
+    private static ChangeSummary withHolders(ChangeSummary grant, List<EnrolledCertificate> reached) {
+        List<String> names = reached.stream().map(it -> ChangeSummary.quote(it.name())).distinct().sorted().toList();
+        if (names.isEmpty()) {
+            return grant;
+        }
+        String listed = names.size() > MAX_LISTED_HOLDERS
+                ? names.size() + " operators; see 'craton-admin operator certificate list'"
+                : String.join(", ", names);
+        return new ChangeSummary(grant.words() + ", which includes the enrolled certificates of " + listed, grant.basis()).basedOn(names);
     }
 
     private static Edit revoke(OperatorSettings now, ApiCall<Assignment> call) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import java.util.function.BiFunction;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
@@ -68,24 +69,33 @@ final class SettingsRoutes {
     }
 
     <Q extends Record> Route<Q, ActionResult> change(AdminOperation operation, Class<Q> request, Editor<Q> editor) {
-        return new Route<>(
-                        operation, request, ActionResult.class, call -> with(service -> commit(service, editor, call)))
-                .describedBy(call -> with(service ->
-                        checked(editor, service.current().settings(), call).summary()));
+        return changeWithCertificates(operation, request, (now, call) -> editor.edit(now.rules().settings(), call));
     }
 
-    private static <Q> ActionResult commit(OperatorSettingsService service, Editor<Q> editor, ApiCall<Q> call) {
+    /** As {@link #change}, for an editor that also reads the enrolled certificates. */
+    <Q extends Record> Route<Q, ActionResult> changeWithCertificates(
+            AdminOperation operation, Class<Q> request, BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor) {
+        return new Route<>(operation, request, ActionResult.class, call -> with(service -> commit(service, operation, editor, call)))
+                .describedBy(call -> with(service -> checked(editor, CertificateDuties.of(service), call).summary()));
+    }
+
+    private <Q> ActionResult commit(OperatorSettingsService service, AdminOperation operation, BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor, ApiCall<Q> call) {
         AtomicReference<String> done = new AtomicReference<>("");
         boolean changed = service.change(now -> {
-            Edit edit = checked(editor, now, call);
+            CertificateDuties duties = new CertificateDuties(new AccessRules(now), service.certificates().fence());
+            Edit edit = checked(editor, duties, call);
+            if (!SeparationOfDuties.isCleared(operation, new Proposal(node, duties, call), edit.summary())) {
+                throw new RefusedException(ProblemKind.CONFLICT, Clearance.OVERTAKEN);
+            }
             done.set(edit.done());
             return edit.settings();
         });
         return new ActionResult(changed, changed ? Objects.requireNonNull(done.get()) : "Nothing to change.");
     }
 
-    private static <Q> Edit checked(Editor<Q> editor, OperatorSettings now, ApiCall<Q> call) {
-        Edit edit = editor.edit(now, call);
+    private static <Q> Edit checked(BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor, CertificateDuties duties, ApiCall<Q> call) {
+        Edit edit = editor.apply(duties, call);
+        OperatorSettings now = duties.rules().settings();
         OperatorSettings next = edit.settings();
         if (grows(now.providers(), next.providers(), OperatorSettings.MAX_PROVIDERS)
                 || grows(now.roles(), next.roles(), OperatorSettings.MAX_ASSIGNMENTS)

@@ -89,6 +89,15 @@ public final class AgreedSettings implements SettingsStore {
         }
     }
 
+    @Override
+    public OperatorSettings fence() {
+        try {
+            return state.fence(CHANGE_TIMEOUT, Replaced::new);
+        } catch (AgreedState.UnavailableException e) {
+            throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
     /** Describes how the providers' secrets are sealed again when the cluster key is replaced. */
     public static AgreedJournal<OperatorSettings, Replaced> journal(AgreedStates agreed, ClusterKey key) {
         ProviderSecrets secrets = new ProviderSecrets(key);

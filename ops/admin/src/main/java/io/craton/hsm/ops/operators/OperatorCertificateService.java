@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.operators;
 
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -187,6 +188,23 @@ public final class OperatorCertificateService {
             adopt(followed.agreed().state(KIND).refresh(CHANGE_TIMEOUT));
         }
         return known;
+    }
+
+    /**
+     * The latest registry, for a change of the operator settings that depends on it. A concurrent enrolment is either
+     * included, or decided again.
+     *
+     * @throws OperatorStateUnavailableException if the registry is replicated and cannot be read
+     */
+    public CertificateRegistry fence() {
+        Source followed = source;
+        try {
+            return followed != null && followed.isEnabled()
+                    ? followed.agreed().state(KIND).fence(CHANGE_TIMEOUT, _ -> new CertificateEvent.Renewed())
+                    : known;
+        } catch (UnavailableException e) {
+            throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Whether a TLS handshake may accept the certificate. Each request checks it again. */

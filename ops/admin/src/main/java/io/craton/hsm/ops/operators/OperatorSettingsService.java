@@ -131,6 +131,16 @@ public final class OperatorSettingsService {
         return rules;
     }
 
+    /**
+     * The latest settings, for a change of the certificates that depends on them. A concurrent change of the settings is
+     * either included, or decided again.
+     *
+     * @throws OperatorStateUnavailableException if the settings are replicated and cannot be read
+     */
+    public AccessRules fence() {
+        return current().revision() > 0 ? new AccessRules(requireStore().fence()) : rules;
+    }
+
     private SettingsStore requireStore() {
         SettingsStore agreed = store;
         if (agreed == null) {

@@ -21,4 +21,7 @@ public interface SettingsStore {
      * @param edit called again if another change came first; may throw to refuse the change
      */
     OperatorSettings change(UnaryOperator<OperatorSettings> edit);
+
+    /** Like {@link #latest}, and makes every {@link #change} that is under way start again. */
+    OperatorSettings fence();
 }

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.auth.certificate.CertificateEvent;
+import io.craton.hsm.actors.agreed.AgreedState;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_LIST;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_CREATE;
@@ -180,6 +182,45 @@ class OperatorCertificateTest {
     }
 
     @Test
+    void aGrantAndAnEnrolmentAtTheSameMomentDoNotAvoidApproval() throws Exception {
+        Caller olga = olga();
+        Map<String, String> racer = Map.of("name", "racer", "certificate", Files.readString(selfSigned("/CN=racer/OU=viewers/OU=race")));
+        String grant = "{'provider':'certificate','group':'ou=race','roles':['crypto-officer']}";
+        store.beforeCommit = () -> assertStatus(200, node.post(olga, OPERATOR_CERTIFICATE_CREATE, racer));
+
+        assertStatus(409, node.post(olga, ROLE_GRANT, grant));
+        assertStatus(202, node.post(olga, ROLE_GRANT, grant));
+    }
+
+    @Test
+    void anApprovedGrantReachesNoCertificateThatItsApproverWasNotToldOf() throws Exception {
+        Caller olga = olga();
+        Map<String, String> late = Map.of("name", "late", "certificate", Files.readString(selfSigned("/CN=late/OU=viewers/OU=team")));
+        enrolled("tina", "/OU=viewers/OU=team");
+        assertThat(node.post(olga, ROLE_GRANT, "{'provider':'certificate','group':'ou=team','roles':['approver']}").toString())
+                .contains("the enrolled certificates of \"tina\"");
+        store.beforeCommit = () -> assertStatus(200, node.post(olga, OPERATOR_CERTIFICATE_CREATE, late));
+
+        assertThat(node.approve(anne()).toString()).contains("came first");
+        assertThat(node.holder("tina", "team").operator().roles()).isEmpty();
+    }
+
+    @Test
+    void anEnrolmentIsDecidedAgainAfterAFence() throws Exception {
+        OperatorCertificateService certificates = node.settings.certificates();
+        AtomicLong decisions = new AtomicLong();
+
+        long committed = certificates.change(_ -> {
+            if (decisions.incrementAndGet() == 1) {
+                certificates.fence();
+            }
+            return new AgreedState.Change<>(List.of(new CertificateEvent.Renewed()), decisions.get());
+        });
+
+        assertThat(committed).isGreaterThan(1);
+    }
+
+    @Test
     void anOfficerCannotTakeTheNameOfAnotherOperatorAlone() throws Exception {
         assertStatus(200, enrol(olga(), "vera", selfSigned("/CN=vera/OU=viewers")));
 
@@ -228,7 +269,8 @@ class OperatorCertificateTest {
     @Test
     void aSecondIdentityGetsNoRolesUnderARuleWithoutItsApprovals() throws Exception {
         Caller ada = node.holder("ada", "approvers", "crypto");
-        assertStatus(200, enrol(ada, "sleeper", selfSigned("/CN=sleeper/OU=viewers")));
+        assertStatus(202, enrol(ada, "double", selfSigned("/CN=double/OU=crypto")));
+ assertStatus(200, enrol(ada, "sleeper", selfSigned("/CN=sleeper/OU=viewers")));
         assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'token.destroy','approvers':1}"));
 
         assertStatus(

@@ -172,9 +172,8 @@ class OperatorSettingsTest {
 
     @Test
     void noOneApprovesAChangeToTheirOwnProvider() throws IOException {
-        done(node.post(olga(), PROVIDER_SET, directory()));
-        done(node.post(
-                olga(), ROLE_GRANT, "{'provider':'corp','name':'carl','roles':['approver','security-officer']}"));
+        done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
+ done(node.post(BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','name':'carl','roles':['approver','security-officer']}"));
         require("provider.remove", 1);
         refused(node.post(olga(), PROVIDER_REMOVE, "{'provider':'corp'}"), 202, "");
         Operator carl = new Operator(
@@ -189,8 +188,8 @@ class OperatorSettingsTest {
 
     @Test
     void aRuleGuardsItselfAndTheCreationOfApprovers() throws IOException {
-        done(node.post(olga(), PROVIDER_SET, directory()));
-        done(node.post(olga(), ROLE_GRANT, "{'provider':'corp','group':'cn=a,dc=example','roles':['approver']}"));
+        done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
+ done(node.post(BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','group':'cn=a,dc=example','roles':['approver']}"));
         require("node.drain", 2);
         refused(node.post(olga(), APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 202, "2 more");
         done(node.approve(anne()));
@@ -208,6 +207,36 @@ class OperatorSettingsTest {
         require("token.destroy", 1);
 
         refused(node.post(anne(), PROVIDER_SET, directory()), 202, "1 more");
+    }
+
+    @Test
+    void noOfficerCreatesAnApproverAloneEvenWithoutRules() throws IOException {
+        String bob = "{'provider':'certificate','name':'bob'}";
+
+        refused(node.post(olga(), PROVIDER_SET, directory()), 202, "1 more");
+        refused(node.post(olga(), ROLE_GRANT, roles("name", "puppet", "approver")), 202, "1 more");
+        refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "security-officer")), 202, "1 more");
+        refused(node.post(olga(), AdminOperation.OPERATOR_RESET_SECOND_FACTOR, bob), 202, "1 more");
+        refused(node.post(olga(), OPERATOR_ALLOW_ENROLMENT, bob), 202, "1 more");
+        refused(node.post(olga(), SIGN_IN_POLICY_SET, "{'secondFactorRoles':['auditor']}"), 202, "1 more");
+        done(node.post(olga(), SIGN_IN_POLICY_SET, "{'idleMinutes':20}"));
+    }
+
+    @Test
+    void aRuleGuardsTheRolesThatCouldRequestItsChange() {
+        require("node.drain", 1);
+
+        refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "operator")), 202, "1 more");
+        done(node.post(anne(), ROLE_GRANT, roles("name", "carl", "crypto-officer")));
+    }
+
+    @Test
+    void aChangeThatWasAdmittedBeforeARuleDoesNotRemoveIt() {
+        Caller olga = olga();
+        store.beforeCommit = () -> require("node.drain", 1);
+
+        refused(node.post(olga, APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 409, "came first");
+        assertThat(node.settings.current().settings().approvers(AdminOperation.NODE_DRAIN)).isEqualTo(1);
     }
 
     @Test
@@ -231,6 +260,10 @@ class OperatorSettingsTest {
         assertThat(needed("key.generate", AdminOperation.KEY_IMPORT, any)).isEqualTo(2);
         assertThat(needed("key.import", AdminOperation.MIGRATION_START, any)).isEqualTo(2);
         assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
+        assertThat(List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_DESTROY))
+                .allMatch(operation -> needed("object.destroy", operation, any) == 2);
+        assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any)).isEqualTo(2);
+        assertThat(needed("node.drain", AdminOperation.CLUSTER_KEY_PROTECT, any)).as("if the protection is unknown").isEqualTo(1);
     }
 
     @Test
@@ -253,7 +286,7 @@ class OperatorSettingsTest {
         ApiCall<Record> call =
                 new ApiCall<>("id", "192.0.2.1", List.of(), Optional.of(olga().operator()), Map.of(), request, 0);
         node.settings.change(now -> now.withApprovers(rule, 2));
-        int needed = SeparationOfDuties.needed(FakeNode.AWAY, node.settings, operation, call);
+        int needed = SeparationOfDuties.needed(operation, new Proposal(FakeNode.AWAY, CertificateDuties.of(node.settings), call));
         node.settings.change(now -> now.withApprovers(rule, 0));
         return needed;
     }
@@ -276,7 +309,7 @@ class OperatorSettingsTest {
         assertThat(node.get(olga(), APPROVAL_RULE_LIST).path("rules"))
                 .filteredOn(rule -> rule.path("builtIn").asInt() > 0)
                 .extracting(rule -> rule.path("operation").asText())
-                .containsExactly("token.backup", "token.force-init");
+                .containsExactly("provider.set", "token.backup", "token.destroy", "token.force-init");
     }
 
     @Test
@@ -333,17 +366,15 @@ class OperatorSettingsTest {
         Map<String, Object> request = directory();
         for (int i = 0; i < OperatorSettings.MAX_PROVIDERS; i++) {
             request.put("provider", "p" + i);
-            done(node.post(olga(), PROVIDER_SET, request));
+            done(node.post(BREAK_GLASS, PROVIDER_SET, request));
         }
         refused(node.post(olga(), PROVIDER_SET, directory()), 507, "16 providers");
     }
 
     @Test
     void sendsAStoredSecretOnlyToWhereItWentBefore() throws IOException {
-        done(node.post(olga(), PROVIDER_SET, directory()));
-        done(node.post(
-                olga(),
-                PROVIDER_SET,
+        done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
+ done(node.post(BREAK_GLASS, PROVIDER_SET,
                 Map.of(
                         "provider",
                         "sso",
@@ -368,7 +399,7 @@ class OperatorSettingsTest {
                 refused(node.post(olga(), operation, change), 400, "enter it again");
             }
         }
-        done(node.post(olga(), PROVIDER_SET, "{'provider':'corp','maxDepth':2}"));
+        done(node.post(BREAK_GLASS, PROVIDER_SET, "{'provider':'corp','maxDepth':2}"));
     }
 
     @Test

@@ -15,7 +15,11 @@ public final class MemorySettings implements SettingsStore {
     /** While set, the local replica stays at these settings. */
     public volatile @Nullable OperatorSettings lagging;
 
+    /** Runs once, after the next change has been decided and before it is committed. */
+    public volatile Runnable beforeCommit = () -> {};
+
     private OperatorSettings settings = OperatorSettings.BLANK;
+    private long version;
 
     @Override
     public synchronized Optional<OperatorSettings> recent() {
@@ -31,8 +35,23 @@ public final class MemorySettings implements SettingsStore {
     }
 
     @Override
+    public synchronized OperatorSettings fence() {
+        version++;
+        return latest();
+    }
+
+    @Override
     public synchronized OperatorSettings change(UnaryOperator<OperatorSettings> edit) {
-        settings = OperatorSettingsCodec.decode(OperatorSettingsCodec.encode(edit.apply(latest())));
+        long base = version;
+        OperatorSettings next = edit.apply(latest());
+        Runnable rival = beforeCommit;
+        beforeCommit = () -> {};
+        rival.run();
+        if (version != base) {
+            return change(edit);
+        }
+        version++;
+        settings = OperatorSettingsCodec.decode(OperatorSettingsCodec.encode(next));
         return settings;
     }
 }

@@ -83,7 +83,8 @@ final class KeyProtectionCommands {
             name = "protect",
             description = {
                 "Change how the nodes protect their cluster key files. The cluster keeps serving.",
-                "A TPM or a PKCS#11 module also needs a passphrase or shares, for recovery when the device is lost."
+                "Once the key is protected, another operator must approve each change.",
+"A TPM or a PKCS#11 module also needs a passphrase or shares, for recovery when the device is lost."
             },
             footer = {
                 "",

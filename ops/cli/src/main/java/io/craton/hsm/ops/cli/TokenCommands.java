@@ -248,7 +248,8 @@ final class TokenCommands {
             name = "delete",
             aliases = "blank",
             description = {
-                "Delete a token with all its keys, and remove its slot from the grants of applications. No PIN is required.",
+                "Delete a token with all its keys, and remove its slot from the grants of applications. No PIN is required,"
+ + " but another operator must approve it.",
                 "",
                 "Example: craton-admin token delete --token payments"
             })

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.keyring;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
@@ -232,12 +233,30 @@ public final class KeyProtectionService implements AutoCloseable {
         return KeyLocks.withPassphrase(passphrase, configuration.crypto().pinIterations());
     }
 
-    /** Agrees on a new protection. The nodes then apply it by themselves. Blocks. */
-    public ProtectionState switchTo(ProtectionMethod method, Optional<KeyLock> lock) throws UnavailableException {
-        ProtectionState next =
-                change(latest -> latest.notBehind(ring.protection()).switchedTo(method, lock));
+    /** Whether the cluster has agreed on anything but a plain key file. Blocks. */
+    public boolean isProtected() throws UnavailableException {
+        return isPossible() && isProtected(agreed());
+    }
+
+    private boolean isProtected(ProtectionState state) {
+        return state.notBehind(ring.protection()).wanted().method() != ProtectionMethod.FILE;
+    }
+
+    /**
+     * Agrees on a new protection. The nodes then apply it by themselves. Blocks.
+     *
+     * @param mayReplace whether the key may already be {@linkplain #isProtected() protected}
+     * @return empty if it may not, but is; nothing was changed then
+     */
+    public Optional<ProtectionState> switchTo(ProtectionMethod method, Optional<KeyLock> lock, boolean mayReplace)
+            throws UnavailableException {
+        AtomicBoolean isAllowed = new AtomicBoolean();
+        ProtectionState next = change(latest -> {
+            isAllowed.set(mayReplace || !isProtected(latest));
+            return isAllowed.get() ? latest.notBehind(ring.protection()).switchedTo(method, lock) : latest;
+        });
         poller.execute(this::poll);
-        return next;
+        return Optional.of(next).filter(_ -> isAllowed.get());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import java.util.concurrent.Callable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -28,7 +29,9 @@ import picocli.CommandLine;
 record AdminProgram(Path settings) {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
-    /** A command's exit code, standard output and standard error. */
+    private static final Pattern REQUEST = Pattern.compile("Request (\\p{XDigit}+):");
+
+/** A command's exit code, standard output and standard error. */
     record Ended(int exitCode, String out, String err) {}
 
     /** The demo operator, configured with all nodes of a cluster, n1 first. */
@@ -72,11 +75,37 @@ record AdminProgram(Path settings) {
 
     /** For commands that are safe to repeat. A busy machine can take longer to check a password than they wait. */
     void doneWhenAvailable(String command) {
+        doneWhenAvailable(command, () -> run(command));
+    }
+
+    private static void doneWhenAvailable(String command, Callable<Ended> attempt) {
         Ended ended = Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .pollInSameThread()
-                .until(() -> run(command), result -> result.exitCode() != ExitCode.UNAVAILABLE);
+                .until(attempt, result -> result.exitCode() != ExitCode.UNAVAILABLE);
         assertThat(ended.exitCode()).as("%s: %s", command, ended.err()).isZero();
+    }
+
+    /** Runs a command. If it needs approval, a second security officer gives it, and the command is repeated if necessary. */
+    Ended runApproved(TestCluster cluster, String command) {
+        Ended requested = run(command);
+        if (requested.exitCode() != ExitCode.APPROVAL_PENDING) {
+            return requested;
+        }
+        Ended approved = approve(cluster, requested.err());
+        return requested.err().contains("repeat exactly the same request") ? run(command) : approved;
+    }
+
+    /** As {@link #doneWhenAvailable}, for a command that needs approval. */
+    void doneApproved(TestCluster cluster, String command) {
+        doneWhenAvailable(command, () -> runApproved(cluster, command));
+    }
+
+    /** Approves the request that {@code message} names, as a second security officer. */
+    Ended approve(TestCluster cluster, String message) {
+        String request = REQUEST.matcher(message).results().findFirst().orElseThrow().group(1);
+        Path files = cluster.secondOfficer();
+        return run("approval approve " + request + " --certificate " + files + ".pem --private-key " + files + ".key");
     }
 
     JsonNode json(String command) {

@@ -151,7 +151,7 @@ final class AlertTriggers {
         cluster.craton("start", victim);
         return () -> {
             // The other nodes then unseal it.
-            admin.doneWhenAvailable("cluster key protect file --yes --wait 120");
+            admin.doneApproved(cluster, "cluster key protect file --yes --wait 120");
             restartVictim();
         };
     }

@@ -40,7 +40,7 @@ class BackupsIT {
                     assertThat(admin.run(command).exitCode()).isEqualTo(ExitCode.APPROVAL_PENDING);
                     approve(admin, cluster);
                 }
-                admin.doneWhenAvailable(command);
+                admin.doneApproved(cluster, command);
             }
 
             assertThat(publicKey(admin, cluster)).isEqualTo(publicKey);

@@ -103,8 +103,8 @@ class CommandLineIT {
                 awaitQuorum(command);
             } else if (command.matches("(audit search|key usage) .*")) {
                 admin.doneWhenAvailable(filled(command));
-            } else if (command.startsWith("operator reset-second-factor")) {
-                ends(ExitCode.APPROVAL_PENDING, command); // the shared cluster has a rule for it
+            } else if (command.matches("operator (allow-enrolment|reset-second-factor) .*")) {
+ ends(ExitCode.APPROVAL_PENDING, command);
             } else {
                 admin.done(filled(command));
             }

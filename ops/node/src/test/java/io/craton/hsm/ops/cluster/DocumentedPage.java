@@ -49,6 +49,19 @@ public final class DocumentedPage {
                 .collect(Collectors.joining());
     }
 
+    /** The start of a script in which a second security officer approves each request, and the command is then repeated. */
+    static String approving(TestCluster cluster) {
+        return """
+                bin/craton-admin() {
+                  command bin/craton-admin "$@" 2>last-errors && { cat last-errors; return; }
+                  cat last-errors
+                  request=$(grep -oPm1 'Request \\K[0-9a-f]+(?=:)' last-errors) || return 1
+                  command bin/craton-admin approval approve "$request" --certificate %1$s.pem --private-key %1$s.key
+                  command bin/craton-admin "$@"
+                }
+                """.formatted(cluster.secondOfficer());
+    }
+
     /** Runs a script in {@code directory} until a command fails, and returns the output. */
     static String shell(String script, TestCluster cluster, Path directory) {
         return cluster.run(

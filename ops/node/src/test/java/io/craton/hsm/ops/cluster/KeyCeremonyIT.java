@@ -79,7 +79,7 @@ class KeyCeremonyIT {
             restart(cluster, "sealed");
             unseal(cluster, admin, "carol", "alice");
             admin.done("ceremony transcript " + directory.resolve("ceremony"));
-            admin.done("cluster key protect file --yes");
+            admin.doneApproved(cluster, "cluster key protect file --yes");
             assertThat(admin.run("ceremony transcript " + directory.resolve("ceremony"))
                             .err())
                     .contains("are not in use");

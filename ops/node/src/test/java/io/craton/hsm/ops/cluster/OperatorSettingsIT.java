@@ -89,7 +89,7 @@ class OperatorSettingsIT {
     }
 
     private static void addDirectory() throws IOException {
-        admin.doneWhenAvailable(addProvider + secret("service"));
+        admin.doneApproved(cluster, addProvider + secret("service"));
         admin.doneWhenAvailable("operator grant viewer" + READERS);
     }
 
@@ -179,30 +179,13 @@ class OperatorSettingsIT {
                 ApiClient second = ApiClient.anonymous(cluster.home(), "n2")) {
             Page page = browser.signIn(context, "n1");
             page.navigate(browser.url("n1") + "/operators/providers");
-            submit(
-                    page,
-                    "Add LDAP directory",
-                    "The connection test failed",
-                    Map.of(
-                            "provider",
-                            "corp",
-                            "servers",
-                            "127.0.0.1:" + slapd.tlsPort(),
-                            "accountDn",
-                            "cn=hsm,dc=example,dc=com",
-                            "peopleBase",
-                            "ou=people,dc=example,dc=com",
-                            "groupsBase",
-                            "ou=groups,dc=example,dc=com",
-                            "authorities",
-                            Files.readString(authorities),
-                            "secret",
-                            "wrong"));
+            submit(page, "Add LDAP directory", "The connection test failed", directoryFields("wrong"));
             page.fill("dialog[open] [name=secret]", "service");
             page.click("dialog[open] button[type=submit]");
-            ConsoleBrowser.seen(page.getByText("Provider corp added"));
+            approveWhatIsShown(page);
+            submit(page, "Add LDAP directory", "Provider corp added", directoryFields("service"));
             page.getByLabel("Actions for corp").click();
-            submit(page, "Change corp", "Provider corp changed", Map.of("groupsBase", "dc=example,dc=com"));
+            submit(page, "Change corp", "Change the sign-in provider corp", Map.of("groupsBase", "dc=example,dc=com"));
 
             page.navigate(browser.url("n1") + "/operators/roles");
             open(page, "Grant roles");
@@ -221,7 +204,7 @@ class OperatorSettingsIT {
             page.getByLabel("Actions for node.remove").click();
             submit(page, "Remove rule", "Waiting for 1 more approval", Map.of());
         } finally {
-            // While a rule exists, the other tests could not add a provider.
+            // The other tests expect no rules.
             try (ApiClient anybody = ApiClient.anonymous(cluster.home(), "n2")) {
                 anybody.post(
                         "/api/v1/operators/approval-rules",
@@ -231,6 +214,18 @@ class OperatorSettingsIT {
             }
             admin.run("operator provider remove corp --yes");
         }
+    }
+
+    private static Map<String, String> directoryFields(String secret) throws IOException {
+        return Map.of("provider", "corp", "servers", "127.0.0.1:" + slapd.tlsPort(), "accountDn", "cn=hsm,dc=example,dc=com",
+                "peopleBase", "ou=people,dc=example,dc=com", "groupsBase", "ou=groups,dc=example,dc=com",
+                "authorities", Files.readString(authorities), "secret", secret);
+    }
+
+    private static void approveWhatIsShown(Page page) {
+        ConsoleBrowser.seen(page.getByText("Waiting for 1 more approval"));
+        assertThat(admin.approve(cluster, page.innerText("body")).exitCode()).isZero();
+        page.reload();
     }
 
     private static void open(Page page, String button) {

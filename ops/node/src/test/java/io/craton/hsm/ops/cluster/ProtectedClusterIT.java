@@ -154,7 +154,7 @@ class ProtectedClusterIT {
 
         // n3 misses a switch, and is unsealed with the new secret.
         cluster.craton("kill", "n3");
-        assertThat(admin.run(withShares() + " --wait 12").out()).containsPattern("n3 +passphrase +no +switch pending");
+        assertThat(admin.runApproved(cluster, withShares() + " --wait 12").out()).containsPattern("n3 +passphrase +no +switch pending");
         cluster.craton("start", "n3");
         on("n1", "unseal --file " + share(1));
         assertThat(on("n2", "unseal --file " + share(2)).out()).contains("Unsealed: n3");
@@ -164,7 +164,7 @@ class ProtectedClusterIT {
         // n1 misses the switch back to a plain file, and needs no secret.
         cluster.craton("kill", "n1");
         await().atMost(PATIENCE)
-                .until(() -> admin.run("cluster key protect file --yes --wait 0")
+                .until(() -> admin.runApproved(cluster, "cluster key protect file --yes --wait 0")
                         .out()
                         .contains("Protection: file"));
         cluster.craton("start", "n1");

@@ -355,6 +355,15 @@ final class TestCluster implements AutoCloseable {
         craton("operator-certificate", "--group", group, name);
     }
 
+    /** The certificate and key, without their extensions, of a security officer who can approve. */
+    Path secondOfficer() {
+        Path files = home.resolve("operators/second-officer");
+        if (!Files.exists(files.resolveSibling("second-officer.pem"))) {
+            craton("operator-certificate", "--group", "security-officers", "--group", "approvers", "second-officer");
+        }
+        return files;
+    }
+
     /** The password of the break-glass account. */
     String breakGlassPassword() {
         return read(breakGlassFile());

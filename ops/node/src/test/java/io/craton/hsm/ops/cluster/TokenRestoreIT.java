@@ -76,7 +76,7 @@ class TokenRestoreIT {
                     .isEqualTo(token.path("initialized").asBoolean() ? KEYS : 0);
             System.out.println("initialised after the loss of the requested node: " + token.path("initialized"));
             if (token.path("initialized").asBoolean()) {
-                admin.doneWhenAvailable("token delete --yes --slot " + SLOT);
+                admin.doneApproved(cluster, "token delete --yes --slot " + SLOT);
             }
 
             cluster.craton("start", "n1");

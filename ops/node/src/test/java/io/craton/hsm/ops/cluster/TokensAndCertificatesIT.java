@@ -78,7 +78,8 @@ class TokensAndCertificatesIT {
         JsonNode token = admin.json("token show --token payroll").path("token");
         assertThat(token.path("objects").asInt()).isZero();
         assertThat(token.path("minPinLength").asInt()).isEqualTo(12);
-        admin.done("token delete --yes --token payroll");
+        ends(5, "token delete --yes --token payroll");
+ approve("Delete token \"payroll\"");
         ends(1, "token show --token payroll");
     }
 
