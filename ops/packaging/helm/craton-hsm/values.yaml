@@ -71,6 +71,10 @@ roles:
   - {group: ou=auditors, roles: [auditor]}
   - {group: ou=approvers, roles: [approver]}
 
+# admin.operators.break-glass-verifier: the content of operators/break-glass.verifier, which
+# `craton-hsm kubernetes-secrets` writes. Without it, the cluster starts with no break-glass account.
+breakGlassVerifier: ""
+
 console:
   enabled: true
 

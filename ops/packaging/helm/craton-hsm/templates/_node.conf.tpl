@@ -47,6 +47,9 @@ admin {
     authorities = "/etc/craton-hsm/trust/operators.pem"
     revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/operators.crl" ]` "none" $lists.operators }}
     roles = {{ toJson .Values.roles }}
+    {{- with .Values.breakGlassVerifier }}
+    break-glass-verifier = {{ toJson . }}
+    {{- end }}
   }
   console { enabled = {{ .Values.console.enabled }}, port = 7104 }
   health.port = 7108

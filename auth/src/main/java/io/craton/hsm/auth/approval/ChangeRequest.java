@@ -1,7 +1,7 @@
 package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.state.PasswordVerifier;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 

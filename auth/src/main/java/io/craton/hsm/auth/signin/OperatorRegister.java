@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.signin;
 
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
@@ -156,6 +157,21 @@ public final class OperatorRegister {
     /** Deletes the second factor and any permission to enrol, and ends the operator's sessions. */
     public Act.Done resetSecondFactor(OperatorId operator) {
         return done(state.submit(new SignInCommand.ResetSecondFactor(operator)));
+    }
+
+    /** Creates the break-glass account, unless it has ever existed. Returns whether it did so. */
+    public boolean createBreakGlass(PasswordVerifier verifier) {
+        return state.submit(new SignInCommand.CreateBreakGlass(clock.millis(), verifier)) instanceof SignInDecision.Accepted;
+    }
+
+    /** Replaces the break-glass password, enables the account and ends its sessions. */
+    public void rotateBreakGlass(PasswordVerifier verifier) {
+        var _ = done(state.submit(new SignInCommand.RotateBreakGlass(clock.millis(), verifier)));
+    }
+
+    /** Deletes the break-glass password, and ends the account's sessions. */
+    public Act.Done disableBreakGlass() {
+        return done(state.submit(new SignInCommand.DisableBreakGlass(clock.millis())));
     }
 
     private static Act.Done done(SignInDecision decision) {

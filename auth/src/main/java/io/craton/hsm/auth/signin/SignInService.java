@@ -103,8 +103,23 @@ public final class SignInService {
                 }
                 yield new SignIn.Refused(refusal);
             }
-            case Identification.Identified(Identity identity) -> admit(identity, mapping, policy, source);
+            case Identification.Identified(Identity identity) -> {
+                SignIn admitted = admit(identity, mapping, policy, source);
+                yield identity.id().equals(BreakGlass.ID) ? unlessRotated(admitted, provider, credentials) : admitted;
+            }
         };
+    }
+
+    /** A rotation ends only the sessions that exist. One that was opened just after it must not keep the old password's access. */
+    private <C extends Credentials> SignIn unlessRotated(SignIn admitted, Authenticator<C> provider, C credentials) {
+        if (admitted instanceof SignIn.Accepted(Operator _, SessionToken token)
+                && provider.identify(credentials) instanceof Identification.Refused(var refusal)) {
+            try (token) {
+                signOut(token);
+            }
+            return new SignIn.Refused(refusal);
+        }
+        return admitted;
     }
 
     /** Failures with an invalid name count only against the source. */

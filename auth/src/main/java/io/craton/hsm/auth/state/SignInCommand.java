@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
@@ -85,5 +86,12 @@ public sealed interface SignInCommand {
     /** Ends the operator's sessions too. */
     record ResetSecondFactor(OperatorId operator) implements SignInCommand {}
 
+    /** Refused if the account exists, even if it is disabled. */
     record CreateBreakGlass(long atMillis, PasswordVerifier verifier) implements SignInCommand {}
+
+    /** Creates or enables the account with a new password, and ends its sessions. */
+    record RotateBreakGlass(long atMillis, PasswordVerifier verifier) implements SignInCommand {}
+
+    /** Ends the account's sessions too. */
+    record DisableBreakGlass(long atMillis) implements SignInCommand {}
 }

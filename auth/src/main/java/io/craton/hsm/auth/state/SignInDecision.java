@@ -29,7 +29,7 @@ public sealed interface SignInDecision {
         ENROLLED,
         /** This operator has no permission to enrol, or it has expired. */
         ENROLMENT_NOT_ALLOWED,
-        /** The break-glass account already exists, or does not exist. */
+        /** The break-glass account already exists, or is not enabled. */
         BREAK_GLASS
     }
 

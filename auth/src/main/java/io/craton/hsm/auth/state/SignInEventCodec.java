@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.auth.state.proto.BreakGlassDisabledProto;
 import static io.craton.hsm.auth.state.SignInRecords.read;
 import static io.craton.hsm.auth.state.SignInRecords.sealed;
 import static io.craton.hsm.auth.state.SignInRecords.source;
@@ -109,7 +110,8 @@ public final class SignInEventCodec {
             case SignInEvent.BreakGlassCreated it ->
                 proto.setBreakGlassCreated(
                         BreakGlassCreatedProto.newBuilder().setAt(it.atMillis()).setVerifier(write(it.verifier())));
-            case SignInEvent.BreakGlassUsed it ->
+            case SignInEvent.BreakGlassDisabled it -> proto.setBreakGlassDisabled(BreakGlassDisabledProto.newBuilder().setAt(it.atMillis()));
+ case SignInEvent.BreakGlassUsed it ->
                 proto.setBreakGlassUsed(
                         BreakGlassUsedProto.newBuilder().setAt(it.atMillis()).setSource(it.source()));
         }
@@ -148,7 +150,8 @@ public final class SignInEventCodec {
             case ENROLMENTS_LAPSED -> event(proto.getEnrolmentsLapsed());
             case NAME_UNLOCKED -> new SignInEvent.NameUnlocked(read(proto.getNameUnlocked()));
             case BREAK_GLASS_CREATED -> event(proto.getBreakGlassCreated());
-            case BREAK_GLASS_USED -> event(proto.getBreakGlassUsed());
+            case BREAK_GLASS_DISABLED -> event(proto.getBreakGlassDisabled());
+ case BREAK_GLASS_USED -> event(proto.getBreakGlassUsed());
             case EVENT_NOT_SET -> throw new CorruptRecordException(WHAT + " without a type");
         };
     }
@@ -223,6 +226,11 @@ public final class SignInEventCodec {
     private static SignInEvent event(BreakGlassCreatedProto it) {
         Check.known(it);
         return new SignInEvent.BreakGlassCreated(time(it.getAt()), read(it.getVerifier()));
+    }
+
+    private static SignInEvent event(BreakGlassDisabledProto it) {
+        Check.known(it);
+        return new SignInEvent.BreakGlassDisabled(time(it.getAt()));
     }
 
     private static SignInEvent event(BreakGlassUsedProto it) {

@@ -48,7 +48,18 @@ public final class SignInMachine {
                 state.breakGlass().isPresent()
                         ? SignInDecision.refused(Fault.BREAK_GLASS)
                         : SignInDecision.accepted(new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
+            case SignInCommand.RotateBreakGlass it -> changeBreakGlass(state, new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
+            case SignInCommand.DisableBreakGlass it ->
+                state.breakGlass().filter(account -> account.verifier().isEmpty()).isPresent()
+                        ? SignInDecision.accepted()
+                        : changeBreakGlass(state, new SignInEvent.BreakGlassDisabled(it.atMillis()));
         };
+    }
+
+    private static SignInDecision changeBreakGlass(SignInState state, SignInEvent change) {
+        List<SignInEvent> events = new ArrayList<>(List.of(change));
+        events.addAll(endings(state, session -> session.operator().id().equals(BreakGlass.ID), _ -> false, End.OFFICER));
+        return new SignInDecision.Accepted(events);
     }
 
     /** The state after {@code event}. */
@@ -59,7 +70,7 @@ public final class SignInMachine {
     /**
      * Attempts are not counted while a name or source is locked, so an attacker cannot extend the lockout. The
      * break-glass account is never locked, even if its source is; otherwise anyone at the same address could keep it
-     * locked. Its password is too strong to guess, and its authenticator limits the CPU cost.
+     * locked. Its password is too strong to guess, and cheap to check.
      */
     private static SignInDecision countAttempt(SignInState state, SignInCommand.CountAttempt it) {
         if (it.name().filter(BreakGlass.ID::equals).isPresent() && isSourceLocked(state, it.source(), it.atMillis())) {
@@ -167,7 +178,7 @@ public final class SignInMachine {
 
     private static SignInDecision openSession(SignInState state, SignInCommand.OpenSession it) {
         boolean breakGlass = it.operator().id().equals(BreakGlass.ID);
-        if (breakGlass && state.breakGlass().isEmpty()) {
+        if (breakGlass && state.breakGlass().flatMap(BreakGlass::verifier).isEmpty()) {
             return SignInDecision.refused(Fault.BREAK_GLASS);
         }
         if (!breakGlass

@@ -1,5 +1,7 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.core.secret.BreakGlassPassword;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import com.google.protobuf.ByteString;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Membership;
@@ -209,7 +211,7 @@ final class SignInRecords {
         Check.known(proto);
         return new PasswordVerifier(
                 Check.octets(proto.getSalt(), PasswordVerifier.SALT_BYTES, PasswordVerifier.SALT_BYTES, "salt"),
-                (int) Check.within(PasswordVerifier.ITERATIONS, MAX_ITERATIONS, proto.getIterations(), "iterations"),
+                (int) Check.within(BreakGlassPassword.ITERATIONS, MAX_ITERATIONS, proto.getIterations(), "iterations"),
                 Check.octets(proto.getHash(), PasswordVerifier.HASH_BYTES, PasswordVerifier.HASH_BYTES, "hash"));
     }
 }

@@ -84,9 +84,9 @@ public final class SignInStateCodec {
     }
 
     private static BreakGlassProto proto(BreakGlass account) {
-        return BreakGlassProto.newBuilder()
-                .setVerifier(SignInRecords.write(account.verifier()))
-                .setCreated(account.createdMillis())
+        BreakGlassProto.Builder proto = BreakGlassProto.newBuilder();
+ account.verifier().map(SignInRecords::write).ifPresent(proto::setVerifier);
+ return proto.setChanged(account.changedMillis())
                 .setUses(account.uses())
                 .setLastUse(account.lastUseMillis())
                 .build();
@@ -150,8 +150,7 @@ public final class SignInStateCodec {
     private static BreakGlass breakGlass(BreakGlassProto proto) {
         Check.known(proto);
         return new BreakGlass(
-                SignInRecords.read(proto.getVerifier()),
-                time(proto.getCreated()),
+                proto.hasVerifier() ? Optional.of(SignInRecords.read(proto.getVerifier())) : Optional.empty(), time(proto.getChanged()),
                 (int) Check.within(0, Integer.MAX_VALUE, proto.getUses(), "uses"),
                 time(proto.getLastUse()));
     }

@@ -12,7 +12,7 @@ public final class Base32 {
     }
 
     /** Like {@link #encode}, but the result can be wiped. */
-    public static char[] encodeToChars(byte[] bytes) {
+    private static char[] encodeToChars(byte[] bytes) {
         char[] text = new char[(bytes.length * Byte.SIZE + BITS - 1) / BITS];
         int buffer = 0;
         int held = 0;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
-import io.craton.hsm.auth.state.PasswordVerifier;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import java.io.IOException;
 import java.nio.file.Files;

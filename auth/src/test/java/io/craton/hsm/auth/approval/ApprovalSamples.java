@@ -2,7 +2,7 @@ package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
-import io.craton.hsm.auth.state.PasswordVerifier;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.core.Octets;
 import java.util.List;
 

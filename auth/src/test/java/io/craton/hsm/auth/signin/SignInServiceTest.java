@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.signin;
 
+import io.craton.hsm.core.secret.BreakGlassPassword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.Authenticator;
@@ -14,7 +15,7 @@ import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
-import io.craton.hsm.auth.signin.BreakGlassAuthenticator.Creation;
+
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
 import io.craton.hsm.auth.state.SessionTerms;
@@ -197,23 +198,12 @@ final class SignInServiceTest {
     }
 
     @Test
-    void theBreakGlassAccountIsReportedOnceAndEachUseRaisesTheAlarmEvent() throws IOException {
-        List<char[]> kept = new ArrayList<>();
-        assertThat(BreakGlassAuthenticator.create(state, new SecureRandom(), clock, shown -> {
-                    assertThat(state.current().breakGlass())
-                            .as("kept before the account is there")
-                            .isEmpty();
-                    kept.add(shown.clone());
-                }))
-                .isEqualTo(Creation.CREATED);
-        assertThat(BreakGlassAuthenticator.create(state, new SecureRandom(), clock, shown -> kept.add(shown.clone())))
-                .isEqualTo(Creation.EXISTED);
-        assertThat(kept).hasSize(1);
-        char[] password = kept.getFirst();
-        assertThat(new String(password)).matches("([A-Z2-7]{4}-){7}[A-Z2-7]{4}");
+    void eachUseOfTheBreakGlassAccountRaisesTheAlarmEvent() {
+        String password = rotateBreakGlass();
+        assertThat(password).matches("([A-Z2-7]{4}-){7}[A-Z2-7]{4}");
         BreakGlassAuthenticator local = new BreakGlassAuthenticator(state);
 
-        String typed = new String(password).toLowerCase(Locale.ROOT).replace("-", "");
+        String typed = password.toLowerCase(Locale.ROOT).replace("-", "");
         SignIn signedIn = breakGlass(local, "break-glass", typed);
         assertThat(signedIn).isInstanceOfSatisfying(SignIn.Accepted.class, it -> {
             assertThat(it.operator().id()).isEqualTo(BreakGlass.ID);
@@ -227,21 +217,74 @@ final class SignInServiceTest {
     }
 
     @Test
-    void checksFewBreakGlassPasswordsAtOnceAndRefusesFurtherOnes() throws Exception {
-        BreakGlassAuthenticator.create(state, new SecureRandom(), clock, _ -> {});
+    void strangersCannotCrowdOutTheBreakGlassPassword() throws Exception {
+        String password = rotateBreakGlass();
         BreakGlassAuthenticator local = new BreakGlassAuthenticator(state);
-        List<Callable<Identification>> attempts = Collections.nCopies(3 * BreakGlassAuthenticator.MAX_AT_ONCE, () -> {
-            try (NameAndPassword shown = new NameAndPassword("break-glass", "wrong".toCharArray())) {
-                return local.identify(shown);
-            }
-        });
-        List<Reason> reasons = new ArrayList<>();
+        List<Callable<Identification>> attempts = new ArrayList<>(
+                Collections.nCopies(32, () -> local.identify(new NameAndPassword("break-glass", "wrong".toCharArray()))));
+        attempts.add(() -> local.identify(new NameAndPassword("break-glass", password.toCharArray())));
+
         try (ExecutorService threads = Executors.newFixedThreadPool(attempts.size())) {
-            for (Future<Identification> answer : threads.invokeAll(attempts)) {
-                reasons.add(((Identification.Refused) answer.get()).refusal().reason());
-            }
+            assertThat(threads.invokeAll(attempts).getLast().get()).isInstanceOf(Identification.Identified.class);
         }
-        assertThat(reasons).contains(Reason.WRONG_CREDENTIALS, Reason.PROVIDER_UNAVAILABLE);
+    }
+
+    @Test
+    void rotatingOrDisablingTheBreakGlassPasswordEndsItsAccess() {
+        BreakGlassAuthenticator local = new BreakGlassAuthenticator(state);
+        OperatorRegister register = new OperatorRegister(state, clock);
+        String old = rotateBreakGlass();
+        assertThat(breakGlass(local, "break-glass", old)).isInstanceOf(SignIn.Accepted.class);
+
+        String current = rotateBreakGlass();
+        assertThat(state.current().sessions()).isEmpty();
+        assertRefused(breakGlass(local, "break-glass", old), Reason.WRONG_CREDENTIALS);
+        assertThat(breakGlass(local, "break-glass", current)).isInstanceOf(SignIn.Accepted.class);
+
+        assertThat(register.disableBreakGlass().changed()).isTrue();
+        assertThat(register.disableBreakGlass().changed()).isFalse();
+        assertThat(state.current().sessions()).isEmpty();
+        assertRefused(breakGlass(local, "break-glass", current), Reason.UNKNOWN_NAME);
+    }
+
+    @Test
+    void aConfiguredVerifierCreatesTheBreakGlassAccountButNeverEnablesItAgain() {
+        OperatorRegister register = new OperatorRegister(state, clock);
+        try (BreakGlassPassword password = new BreakGlassPassword(new SecureRandom())) {
+            var verifier = BreakGlassPassword.parseVerifier(password.verifierText()).orElseThrow();
+
+            assertThat(register.createBreakGlass(verifier)).isTrue();
+            assertThat(breakGlass(new BreakGlassAuthenticator(state), "break-glass", password.reveal())).isInstanceOf(SignIn.Accepted.class);
+            register.disableBreakGlass();
+            assertThat(register.createBreakGlass(verifier)).isFalse();
+        }
+    }
+
+    @Test
+    void aBreakGlassSignInThatARotationOvertakesOpensNoSession() {
+        BreakGlassAuthenticator local = new BreakGlassAuthenticator(state);
+        Authenticator<NameAndPassword> overtaken = new Authenticator<>() {
+            @Override
+            public String provider() {
+                return local.provider();
+            }
+
+            @Override
+            public Identification identify(NameAndPassword shown) {
+                Identification result = local.identify(shown);
+                rotateBreakGlass();
+                return result;
+            }
+        };
+
+        assertRefused(breakGlass(overtaken, "break-glass", rotateBreakGlass()), Reason.WRONG_CREDENTIALS);
+    }
+
+    private String rotateBreakGlass() {
+        try (BreakGlassPassword password = new BreakGlassPassword(new SecureRandom())) {
+            new OperatorRegister(state, clock).rotateBreakGlass(password.verifier());
+            return password.reveal();
+        }
     }
 
     @Test
@@ -297,7 +340,7 @@ final class SignInServiceTest {
         }
     }
 
-    private SignIn breakGlass(BreakGlassAuthenticator local, String name, String password) {
+    private SignIn breakGlass(Authenticator<NameAndPassword> local, String name, String password) {
         try (NameAndPassword shown = new NameAndPassword(name, password.toCharArray())) {
             return first.signIn(local, BreakGlassAuthenticator.MAPPING, shown, HERE);
         }

@@ -1,5 +1,7 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.core.secret.BreakGlassPassword;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -85,9 +87,16 @@ final class SignInCodecsTest {
     }
 
     @Test
+    void keepTheBreakGlassAccountDisabled() {
+        SignInState disabled = SignInMachine.evolve(SignInSamples.STATE, new SignInEvent.BreakGlassDisabled(SignInSamples.T0));
+
+        assertThat(SignInStateCodec.decode(SignInStateCodec.encode(disabled))).isEqualTo(disabled);
+    }
+
+    @Test
     void refuseAWeakVerifier() {
         PasswordVerifier weak = new PasswordVerifier(
-                SignInSamples.VERIFIER.salt(), PasswordVerifier.ITERATIONS - 1, SignInSamples.VERIFIER.hash());
+                SignInSamples.VERIFIER.salt(), BreakGlassPassword.ITERATIONS - 1, SignInSamples.VERIFIER.hash());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SignInEventCodec.encode(new SignInEvent.BreakGlassCreated(SignInSamples.T0, weak)));
     }

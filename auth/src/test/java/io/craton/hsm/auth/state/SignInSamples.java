@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
@@ -50,6 +51,7 @@ final class SignInSamples {
             new SignInEvent.NameUnlocked(ALICE),
             new SignInEvent.BreakGlassCreated(T0, VERIFIER),
             new SignInEvent.BreakGlassUsed(T0 + 5, HERE),
+ new SignInEvent.BreakGlassDisabled(T0),
             new SignInEvent.AttemptReturned(HERE));
 
     static final SignInState STATE = SignInState.BLANK
@@ -59,7 +61,7 @@ final class SignInSamples {
             .withSources(SignInState.BLANK.sources().plus(HERE, new Attempts(4, T0)))
             .withSecondFactors(SignInState.BLANK.secondFactors().plus(ALICE, new SecondFactor(SEALED, 59_666_667)))
             .withEnrolments(SignInState.BLANK.enrolments().plus(BOB, T0 + 1_000))
-            .withBreakGlass(new BreakGlass(VERIFIER, T0, 2, T0 + 9));
+            .withBreakGlass(new BreakGlass(Optional.of(VERIFIER), T0, 2, T0 + 9));
 
     private SignInSamples() {}
 

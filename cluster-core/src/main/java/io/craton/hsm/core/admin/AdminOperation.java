@@ -745,6 +745,10 @@ public enum AdminOperation {
             MANAGE_OPERATORS,
             "End all sessions of an operator",
             Trait.APPROVAL),
+    BREAK_GLASS_ROTATE("break-glass.rotate", POST, "/api/v1/operators/break-glass/rotate", MANAGE_OPERATORS,
+            "Replace the break-glass password with a new one, which is shown once", Trait.APPROVAL, Trait.RETURNS_SECRET),
+    BREAK_GLASS_DISABLE("break-glass.disable", POST, "/api/v1/operators/break-glass/disable", MANAGE_OPERATORS,
+            "Disable the break-glass account and end its sessions", Trait.APPROVAL),
     PROVIDER_LIST(
             "provider.list",
             GET,
@@ -889,8 +893,10 @@ public enum AdminOperation {
         /** A rule can require approval for the operation. */
         APPROVAL,
         /** The request can contain a PIN, a password or a sign-in token. */
-        SECRET
-    }
+ SECRET,
+ /** The response contains a secret that approvers must not see. */
+ RETURNS_SECRET
+ }
 
     /** The path variable that names one of the caller's token sessions. */
     public static final String TOKEN_SESSION = "token-session";
@@ -905,6 +911,7 @@ public enum AdminOperation {
     private final String title;
     private final boolean supportsApproval;
     private final boolean carriesSecret;
+ private final boolean returnsSecret;
 
     AdminOperation(
             String id, HttpMethod method, String path, @Nullable Permission permission, String title, Trait... traits) {
@@ -915,6 +922,7 @@ public enum AdminOperation {
         this.title = title;
         this.supportsApproval = Arrays.asList(traits).contains(Trait.APPROVAL);
         this.carriesSecret = Arrays.asList(traits).contains(Trait.SECRET);
+ this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
     }
 
     private static Map<String, AdminOperation> byName() {
@@ -1008,10 +1016,10 @@ public enum AdminOperation {
     }
 
     /**
-     * Whether the last approval executes the change. If the request carries a secret or needs the requester's token
+     * Whether the last approval executes the change. If the request carries or returns a secret, or needs the requester's token
      * session, the requester has to repeat it instead.
      */
     public boolean executesOnApproval() {
-        return supportsApproval && !carriesSecret && !variables().contains(TOKEN_SESSION);
+        return supportsApproval && !carriesSecret && !returnsSecret && !variables().contains(TOKEN_SESSION);
     }
 }

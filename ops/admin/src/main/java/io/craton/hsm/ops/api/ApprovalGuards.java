@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import static io.craton.hsm.core.admin.AdminOperation.BREAK_GLASS_ROTATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_GRANT;
@@ -94,6 +95,7 @@ final class ApprovalGuards {
     /** They can give one person a second identity, which approves that person's requests or makes them. */
     private static final List<Guard> NEW_IDENTITIES = List.of(
             strictest(PROVIDER_SET),
+ strictest(BREAK_GLASS_ROTATE),
             strictest(ROLE_GRANT).when(it -> it.grants(Role.APPROVER) || it.grants(Role.SECURITY_OFFICER)),
             strictest(ROLE_GRANT).when(Proposal::empowersEnrolledCertificate),
             strictest(OPERATOR_CERTIFICATE_CREATE).when(Proposal::enrolsMoreThanNewViewer),

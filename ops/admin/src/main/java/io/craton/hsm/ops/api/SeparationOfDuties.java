@@ -27,7 +27,9 @@ final class SeparationOfDuties {
 
     /** The changes by which the break-glass account repairs access. Approvers may be unable to sign in then. */
     private static final Set<AdminOperation> REPAIRS = EnumSet.of(
-            AdminOperation.ROLE_GRANT,
+            AdminOperation.BREAK_GLASS_ROTATE,
+AdminOperation.BREAK_GLASS_DISABLE,
+AdminOperation.ROLE_GRANT,
             AdminOperation.ROLE_REVOKE,
             AdminOperation.PROVIDER_SET,
             AdminOperation.PROVIDER_REMOVE,

@@ -11,7 +11,7 @@ import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.ChangeRequests;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.auth.state.PasswordVerifier;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.feature.ClusterLevel;

@@ -223,6 +223,22 @@ class OperatorSettingsTest {
     }
 
     @Test
+    void onlyTheRequesterSeesANewBreakGlassPasswordAndOnlyAfterAnApproval() {
+        refused(node.post(olga(), AdminOperation.BREAK_GLASS_ROTATE, "{}"), 202, "1 more");
+        done(node.approve(anne()));
+        assertThat(node.signIn.check("local").orElseThrow().works()).isFalse();
+
+        String password = node.post(olga(), AdminOperation.BREAK_GLASS_ROTATE, "{}").answer().orElseThrow().path("password").asText();
+
+        assertThat(password).hasSize(39);
+        assertThat(node.signIn.check("local").orElseThrow().works()).isTrue();
+        assertThat(node.get(anne(), APPROVAL_LIST) + " " + node.trail.entries).contains("break-glass.rotate").doesNotContain(password);
+        done(node.post(BREAK_GLASS, AdminOperation.BREAK_GLASS_ROTATE, "{}"));
+        done(node.post(olga(), AdminOperation.BREAK_GLASS_DISABLE, "{}"));
+        assertThat(node.signIn.check("local").orElseThrow().words()).contains("disabled");
+    }
+
+    @Test
     void aRuleGuardsTheRolesThatCouldRequestItsChange() {
         require("node.drain", 1);
 
@@ -309,7 +325,7 @@ class OperatorSettingsTest {
         assertThat(node.get(olga(), APPROVAL_RULE_LIST).path("rules"))
                 .filteredOn(rule -> rule.path("builtIn").asInt() > 0)
                 .extracting(rule -> rule.path("operation").asText())
-                .containsExactly("provider.set", "token.backup", "token.destroy", "token.force-init");
+                .containsExactly("break-glass.rotate", "provider.set", "token.backup", "token.destroy", "token.force-init");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.core.secret.BreakGlassPassword;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Console;
@@ -15,7 +17,9 @@ import java.util.function.BiFunction;
 
 /** Reads the {@code admin} section. */
 final class AdminSection {
-    private AdminSection() {}
+    private static final String BREAK_GLASS = "break-glass-verifier";
+
+ private AdminSection() {}
 
     /** Returns empty if the API is disabled. The section is validated in either case. */
     static Optional<Admin> read(Section section, Tls tls) {
@@ -92,7 +96,18 @@ final class AdminSection {
         }
         List<Path> lists = revocationLists(section);
         Map<String, Set<Role>> roles = RoleLists.byGroup(section, "a certificate group, for example \"ou=officers\"");
+        Optional<PasswordVerifier> breakGlass = section.has(BREAK_GLASS) ? breakGlass(section) : Optional.empty();
         section.refuseUnknownKeys();
-        return new Operators(authorities, lists, roles);
+        return new Operators(authorities, lists, roles, breakGlass);
+    }
+
+    private static Optional<PasswordVerifier> breakGlass(Section section) {
+        String expected = "the content of the file break-glass.verifier";
+        String text = section.string(BREAK_GLASS, expected);
+        Optional<PasswordVerifier> verifier = BreakGlassPassword.parseVerifier(text);
+        if (verifier.isEmpty() && !text.isEmpty()) {
+            section.refuse(BREAK_GLASS, "expected " + expected + ", not a password");
+        }
+        return verifier;
     }
 }

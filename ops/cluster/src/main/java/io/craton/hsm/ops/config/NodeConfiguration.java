@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.actors.MinorityPolicy;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
@@ -210,8 +211,9 @@ public record NodeConfiguration(
      * @param authorities PEM file of the CAs that issue operator certificates; must differ from the cluster CA
      * @param revocationLists DER files; empty if revocation checks are turned off
      * @param roles the roles of each group
+     * @param breakGlass the first password of the break-glass account
      */
-    public record Operators(Path authorities, List<Path> revocationLists, Map<String, Set<Role>> roles) {
+ public record Operators(Path authorities, List<Path> revocationLists, Map<String, Set<Role>> roles, Optional<PasswordVerifier> breakGlass) {
         public Operators {
             revocationLists = List.copyOf(revocationLists);
             roles = Map.copyOf(roles);

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import java.time.Clock;
+import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -41,7 +43,7 @@ import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.monitor.AlertMonitor;
-import io.craton.hsm.ops.operators.BreakGlassFile;
+
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;
@@ -282,14 +284,17 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
     }
 
-    /** The first node to get here creates the account for the whole cluster. */
+    /** The first node to get here creates the account for the whole cluster, if its configuration has a verifier. */
     private void ensureBreakGlass(ServingParts parts) {
         try {
-            BreakGlassFile.ensureAccount(parts.operators(), configuration.node().dataDirectory());
+            if (configuration.admin()
+                    .flatMap(admin -> admin.operators().breakGlass())
+                    .filter(new OperatorRegister(parts.operators(), Clock.systemUTC())::createBreakGlass)
+                    .isPresent()) {
+                LOG.info("created the break-glass account");
+            }
         } catch (OperatorState.OperatorStateUnavailableException e) {
             LOG.warn("cannot check yet whether the break-glass account exists: {}", e.getMessage());
-        } catch (IOException e) {
-            LOG.error("cannot create the break-glass account: writing its password file failed", e);
         }
     }
 

@@ -109,10 +109,8 @@ class AdminApiIT {
     @Order(2)
     void signsInByPasswordOnOneNodeForAllAndOutAgain() {
         String password = cluster.breakGlassPassword();
-        assertThat(cluster.breakGlassFiles())
-                .singleElement()
-                .satisfies(file -> assertThat(Files.getPosixFilePermissions(file))
-                        .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+        
+        assertThat(cluster.nodes()).allSatisfy(node -> assertThat(cluster.home().resolve(node).resolve("data")).isDirectoryNotContaining("glob:**break-glass*"));
         try (ApiClient first = ApiClient.anonymous(cluster.home(), "n1");
                 ApiClient second = ApiClient.anonymous(cluster.home(), "n2");
                 ApiClient third = ApiClient.anonymous(cluster.home(), "n3")) {

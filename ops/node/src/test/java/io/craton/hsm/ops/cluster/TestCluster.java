@@ -369,15 +369,10 @@ final class TestCluster implements AutoCloseable {
         return read(breakGlassFile());
     }
 
-    /** Waits for the account. A node writes the file first, then creates the account, and then logs the result. */
+    /** Waits for the account, which a node creates when it first serves. */
     Path breakGlassFile() {
-        return Awaitility.await()
-                .until(
-                        this::breakGlassFiles,
-                        files -> files.size() == 1
-                                && read(files.getFirst().resolveSibling("../log/node.log"))
-                                        .contains("break-glass account"))
-                .getFirst();
+        Awaitility.await().until(() -> nodes().stream().anyMatch(node -> read(home.resolve(node).resolve("log/node.log")).contains("created the break-glass account")));
+        return home.resolve("operators/break-glass.password");
     }
 
     /** Signs in with the break-glass account, which needs no code, and returns the session token. */
@@ -389,13 +384,6 @@ final class TestCluster implements AutoCloseable {
             assertThat(signedIn.at("/state").asText()).as(signedIn.body()).isEqualTo("signed-in");
             return signedIn.at("/token").asText();
         }
-    }
-
-    List<Path> breakGlassFiles() {
-        return nodes().stream()
-                .map(node -> home.resolve(node).resolve("data/break-glass.password"))
-                .filter(Files::exists)
-                .toList();
     }
 
     /** The last warnings and errors of each node. A CI run keeps no log files. */

@@ -179,6 +179,13 @@ public final class NodeConf {
         return moved;
     }
 
+    /** This configuration with the verifier of the first break-glass password. */
+    NodeConf withBreakGlass(String verifier) {
+        return parse(text.stripTrailing()
+                + "\n# Imported only when the cluster first starts. Afterwards, use `craton-admin operator break-glass`.\n"
+                + "admin.operators.break-glass-verifier = \"" + verifier + "\"\n");
+    }
+
     /** This configuration with the cluster key in a systemd credential. */
     public NodeConf withKeyCredential(String name) {
         return parse(ConfigDocumentFactory.parseString(text)

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.setup.cluster;
 
+import io.craton.hsm.core.secret.BreakGlassPassword;
+import java.security.SecureRandom;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
@@ -57,6 +59,21 @@ public final class Operators {
             throw new SetupException("the name " + name + " is reserved for the files of the CA; choose another one");
         }
         return cluster.layout().directory(Purpose.OPERATORS).resolve(name + extension);
+    }
+
+    /** The first password of the break-glass account. It is kept with the key of the CA, which is as powerful. */
+    public static Path breakGlassFile(Layout layout) {
+        return layout.directory(Purpose.OPERATORS).resolve("break-glass.password");
+    }
+
+    /** Writes a new {@link #breakGlassFile} and its verifier. Returns the verifier, which is all that nodes get. */
+    String createBreakGlassPassword() {
+        Path file = breakGlassFile(cluster.layout());
+        try (BreakGlassPassword password = new BreakGlassPassword(new SecureRandom())) {
+            SafeFiles.write(file, password.reveal(), Access.PRIVATE);
+            SafeFiles.write(file.resolveSibling("break-glass.verifier"), password.verifierText(), Access.PRIVATE);
+            return password.verifierText();
+        }
     }
 
     /** Issues a new key and certificate. Earlier certificates of the operator stay valid. */

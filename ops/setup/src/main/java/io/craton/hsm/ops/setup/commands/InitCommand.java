@@ -41,6 +41,7 @@ public final class InitCommand extends FilesCommand {
                  security-officer.pem, .key  tokens, operators and the cluster key
                  crypto-officer.pem, .key    keys and other objects
                  auditor.pem, .key           the audit log
+               Move break-glass.password, the password for emergencies, from there to a safe place.
             4. As the security officer, sign in and create a token:
                  craton-admin login --endpoint %s \\
                    --ca %2$s/ca/ca.pem \\

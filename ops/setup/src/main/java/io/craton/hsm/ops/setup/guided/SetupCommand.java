@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.guided;
 
+import io.craton.hsm.ops.setup.cluster.Operators;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.token.TokenLimits;
@@ -138,7 +139,8 @@ public final class SetupCommand extends GuidedCommand {
         saveAdminSettings(AdminApi.asClusterAdmin(installation));
         NodeConf conf = installation.conf().orElseThrow();
         print(Summary.ofSetup(installation, conf, token));
-        SafeFiles.delete(unfinished(installation));
+        SafeFiles.delete(Operators.breakGlassFile(installation));
+ SafeFiles.delete(unfinished(installation));
         invite(installation, conf.self());
     }
 

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.setup.guided;
 
+import io.craton.hsm.ops.setup.cluster.Operators;
+import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Lifetimes;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
@@ -35,7 +37,8 @@ final class Summary {
               1. Add two more nodes. A single node has the only copy of your keys.
               2. Copy the cluster key to a safe place, apart from your backups. No backup can be restored without it:
                  %s
-              3. Move the SO PIN and %s to a safe place.
+              3. Move the SO PIN to a safe place, with the break-glass password. It is shown only once:
+                 %s
               4. Give the operators their certificates and keys from %s.
               5. When all nodes have joined, move the keys of the CAs offline:
                  %s
@@ -56,13 +59,18 @@ final class Summary {
                 "/usr/lib/" + System.getProperty("os.arch").replace("amd64", "x86_64")
                         + "-linux-gnu/pkcs11/libcraton_hsm.so",
                 Files.exists(key) ? key : "sudo systemd-creds decrypt --name=cluster.key " + credential + " FILE",
-                installation.data().resolve("break-glass.password"),
+                breakGlassPassword(installation),
                 installation.directory(Purpose.OPERATORS),
                 installation.secrets() + "/{cluster/ca,operators/operators,applications/applications}.key",
                 Lifetimes.OPERATOR.toDays(),
                 Lifetimes.NODE.toDays(),
                 documents(),
                 keptClientConf(installation, conf));
+    }
+
+    private static String breakGlassPassword(Installation installation) {
+        Path file = Operators.breakGlassFile(installation);
+        return Files.exists(file) ? SafeFiles.readText(file) : "(an earlier run of this command has shown it)";
     }
 
     /** The tarball has the documentation inside its directory, and the Debian package in /usr. */

@@ -1,4 +1,4 @@
-package io.craton.hsm.auth.state;
+package io.craton.hsm.core.secret;
 
 import io.craton.hsm.core.Octets;
 import java.security.GeneralSecurityException;
@@ -16,12 +16,17 @@ public record PasswordVerifier(Octets salt, int iterations, Octets hash) {
 
     /** Does not wipe {@code password}. */
     public static PasswordVerifier of(char[] password, SecureRandom random) {
-        byte[] salt = new byte[SALT_BYTES];
-        random.nextBytes(salt);
-        return new PasswordVerifier(Octets.wrap(salt), ITERATIONS, Octets.wrap(derive(password, salt, ITERATIONS)));
+        return of(password, ITERATIONS, random);
     }
 
-    /** Takes about half a second of CPU time. */
+    /** Fewer than {@link #ITERATIONS} are only for a password that cannot be guessed. */
+    public static PasswordVerifier of(char[] password, int iterations, SecureRandom random) {
+        byte[] salt = new byte[SALT_BYTES];
+        random.nextBytes(salt);
+        return new PasswordVerifier(Octets.wrap(salt), iterations, Octets.wrap(derive(password, salt, iterations)));
+    }
+
+    /** Takes about half a second of CPU time with {@link #ITERATIONS}. */
     public boolean matches(char[] password) {
         byte[] derived = derive(password, salt.toByteArray(), iterations);
         boolean same = MessageDigest.isEqual(derived, hash.toByteArray());
