@@ -25,6 +25,11 @@
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
       @template.ui.field(label = "New user PIN", name = "newPin", type = "password", required = true, hint = minimum)
     `)
+    @template.ui.dialog(frame = frame, label = "Change SO PIN", action = path + "/so-pin", cli = row.cli("pin change-so"), content = @`
+      <p>The current SO PIN stops working. A lost SO PIN cannot be recovered. The user PIN and the keys stay.</p>
+      @template.ui.field(label = "Current SO PIN", name = "soPin", type = "password", required = true)
+      @template.ui.field(label = "New SO PIN", name = "newPin", type = "password", required = true, hint = minimum)
+    `)
     @template.ui.dialog(frame = frame, label = "Set minimum PIN length", submit = "Save", action = path + "/pin-policy", cli = row.cli("pin policy") + " --min-length BYTES", content = @`
       @template.ui.field(label = "Minimum length", name = "minPinLength", type = "number", value = row.token().path("minPinLength").asText(), required = true, hint = "6 to 64 bytes. The current PINs stay valid.")
     `)

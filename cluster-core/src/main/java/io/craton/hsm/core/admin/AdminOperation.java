@@ -305,6 +305,7 @@ public enum AdminOperation {
             "Set and unlock the user PIN (requires the SO PIN)",
             Trait.APPROVAL,
             Trait.SECRET),
+    PIN_CHANGE_SO("pin.change-so", PUT, "/api/v1/slots/{slot}/so-pin", MANAGE_TOKENS, "Change the SO PIN (requires the current one)", Trait.APPROVAL, Trait.SECRET),
     PIN_SET_POLICY(
             "pin.set-policy",
             PUT,

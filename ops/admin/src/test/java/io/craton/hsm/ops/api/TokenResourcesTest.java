@@ -78,6 +78,22 @@ class TokenResourcesTest {
     }
 
     @Test
+    void changesTheSoPinOnlyWithTheCurrentOne() {
+        assertRefused(soPin("wrong-pin", "another-pin"), 422, "PIN_INCORRECT");
+        assertRefused(soPin(SO_PIN, "x"), 422, "PIN_LEN_RANGE");
+        value(soPin(SO_PIN, "another-pin"), Done.class);
+
+        assertThat(fixture.node.sessions()).isZero();
+        assertThat(open(USER_PIN)).isNotEmpty();
+        assertRefused(userPin(SO_PIN), 422, "PIN_INCORRECT");
+        value(userPin("another-pin"), Done.class);
+    }
+
+    private RouteResult<?> soPin(String current, String next) {
+        return call("PUT", "/api/v1/slots/{slot}/so-pin", new SlotResource.SoPinRequest(pin(current), pin(next)), "slot", "0");
+    }
+
+    @Test
     void unlocksEitherPin() {
         assertRefused(open(pin("wrong")), 422, "PIN_INCORRECT");
         assertRefused(userPin("wrong"), 422, "PIN_INCORRECT");

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli;
 
+import picocli.CommandLine.Mixin;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
@@ -72,13 +73,17 @@ final class ClusterCommands {
 
     @Command(name = "upgrade")
     static final class Upgrade extends OperationCommand {
-        Upgrade() {
-            super(AdminOperation.CLUSTER_UPGRADE);
+        @Mixin
+ private Confirmation confirmation = new Confirmation();
+
+ Upgrade() {
+ super(AdminOperation.CLUSTER_UPGRADE);
         }
 
         @Override
         public Integer call() throws CliException {
-            progress("Checking the feature level of each node...");
+            confirmation.require(() -> "This cannot be undone: afterwards, nodes cannot go back to the previous version.");
+ progress("Checking the feature level of each node...");
             JsonNode upgraded = request();
             return done(
                     upgraded,

@@ -11,13 +11,13 @@ import picocli.CommandLine.Option;
 /** PINs of tokens. */
 @Command(
         name = "pin",
-        description = "Set user PINs and the minimum PIN length.",
-        subcommands = {PinCommands.Reset.class, PinCommands.Policy.class})
+        description = "Set user PINs, SO PINs and the minimum PIN length.",
+        subcommands = {PinCommands.Reset.class, PinCommands.ChangeSo.class, PinCommands.Policy.class})
 final class PinCommands {
     private PinCommands() {}
 
-    @Command(name = "reset")
-    static final class Reset extends OperationCommand {
+    /** Base class of the commands that set a PIN with the SO PIN. */
+ private abstract static class SetPin extends OperationCommand {
         @Mixin
         private TokenOption token = new TokenOption();
 
@@ -27,26 +27,50 @@ final class PinCommands {
         @Option(
                 names = "--new-pin-file",
                 paramLabel = "FILE",
-                description = "Read the new user PIN" + SecretSource.HELP)
+                description = "Read the new PIN" + SecretSource.HELP)
         private @Nullable String newPinFile;
 
+        SetPin(AdminOperation operation) {
+            super(operation);
+        }
+
+        /** @param done the start of the success message */
+        final int set(String prompt, String done) throws CliException {
+            int slot = token.slot(client());
+            char[] soPin = SecretSource.read(soPinFile, "SO PIN", "--so-pin-file");
+            char[] newPin = {};
+            try (RequestBody body = new RequestBody()) {
+                newPin = SecretSource.readNew(newPinFile, prompt, "--new-pin-file");
+                body.secret("soPin", soPin).secret("newPin", newPin);
+                return done(send(body, slot), done + " for the token in slot " + slot + ".");
+            } finally {
+                Arrays.fill(soPin, '\0');
+                Arrays.fill(newPin, '\0');
+            }
+        }
+    }
+
+    @Command(name = "reset")
+    static final class Reset extends SetPin {
         Reset() {
             super(AdminOperation.PIN_RESET);
         }
 
         @Override
         public Integer call() throws CliException {
-            int slot = token.slot(client());
-            char[] soPin = SecretSource.read(soPinFile, "SO PIN", "--so-pin-file");
-            char[] newPin = {};
-            try (RequestBody body = new RequestBody()) {
-                newPin = SecretSource.readNew(newPinFile, "New user PIN", "--new-pin-file");
-                body.secret("soPin", soPin).secret("newPin", newPin);
-                return done(send(body, slot), "User PIN set for the token in slot " + slot + ".");
-            } finally {
-                Arrays.fill(soPin, '\0');
-                Arrays.fill(newPin, '\0');
-            }
+            return set("New user PIN", "User PIN set");
+        }
+    }
+
+    @Command(name = "change-so", footer = {"", "Example: craton-admin pin change-so --token payments"})
+    static final class ChangeSo extends SetPin {
+        ChangeSo() {
+            super(AdminOperation.PIN_CHANGE_SO);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            return set("New SO PIN", "SO PIN changed");
         }
     }
 

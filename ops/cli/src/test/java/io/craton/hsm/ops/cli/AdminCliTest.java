@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.cli;
 
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.admin.AdminOperation;
@@ -51,5 +54,15 @@ class AdminCliTest {
 
         assertThat(close.getCommandSpec().usageMessage().description())
                 .containsExactly(AdminOperation.SESSION_CLOSE.title() + ".");
+    }
+
+    @Test
+    void upgradesTheClusterOnlyAfterAConfirmation() {
+        StringWriter errors = new StringWriter();
+
+        int exitCode = AdminCli.commandLine().setErr(new PrintWriter(errors)).execute("cluster", "upgrade");
+
+        assertThat(exitCode).isEqualTo(ExitCode.USAGE);
+        assertThat(errors.toString()).contains("cannot be undone", "--yes");
     }
 }
