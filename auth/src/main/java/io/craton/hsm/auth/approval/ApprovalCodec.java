@@ -2,11 +2,11 @@ package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.SmallRecord;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.craton.hsm.auth.signin;
 
-import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
@@ -9,20 +8,12 @@ import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState;
+import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.core.secret.PasswordVerifier;
-import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
-import io.craton.hsm.auth.totp.Base32;
-import java.io.IOException;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Authenticates the only account that needs no provider. A check of its {@link BreakGlassPassword} costs less than a TLS
@@ -76,6 +67,7 @@ public final class BreakGlassAuthenticator implements Authenticator<NameAndPassw
                 "The password was created at " + changed
                         + (account.uses() == 0
                                 ? " and was never used."
-                                : "; times used: " + account.uses() + ", last at " + Instant.ofEpochMilli(account.lastUseMillis()) + "."));
+                                : "; times used: " + account.uses() + ", last at "
+                                        + Instant.ofEpochMilli(account.lastUseMillis()) + "."));
     }
 }

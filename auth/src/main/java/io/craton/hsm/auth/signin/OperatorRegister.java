@@ -1,6 +1,5 @@
 package io.craton.hsm.auth.signin;
 
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
@@ -12,6 +11,7 @@ import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.state.SignInState;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,7 +161,8 @@ public final class OperatorRegister {
 
     /** Creates the break-glass account, unless it has ever existed. Returns whether it did so. */
     public boolean createBreakGlass(PasswordVerifier verifier) {
-        return state.submit(new SignInCommand.CreateBreakGlass(clock.millis(), verifier)) instanceof SignInDecision.Accepted;
+        return state.submit(new SignInCommand.CreateBreakGlass(clock.millis(), verifier))
+                instanceof SignInDecision.Accepted;
     }
 
     /** Replaces the break-glass password, enables the account and ends its sessions. */

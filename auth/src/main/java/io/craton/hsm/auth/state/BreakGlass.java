@@ -1,9 +1,9 @@
 package io.craton.hsm.auth.state;
 
-import io.craton.hsm.core.secret.PasswordVerifier;
-import java.util.Optional;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.secret.PasswordVerifier;
+import java.util.Optional;
 import java.util.Set;
 
 /**

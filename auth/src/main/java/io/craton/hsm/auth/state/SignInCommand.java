@@ -1,12 +1,12 @@
 package io.craton.hsm.auth.state;
 
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.craton.hsm.auth.state;
 
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,9 +43,9 @@ public sealed interface SignInEvent {
     record NameUnlocked(OperatorId name) implements SignInEvent {}
 
     /** Replaces any earlier password. */
- record BreakGlassCreated(long atMillis, PasswordVerifier verifier) implements SignInEvent {}
+    record BreakGlassCreated(long atMillis, PasswordVerifier verifier) implements SignInEvent {}
 
- record BreakGlassDisabled(long atMillis) implements SignInEvent {}
+    record BreakGlassDisabled(long atMillis) implements SignInEvent {}
 
     /** Consumers of events raise an alert for this one. */
     record BreakGlassUsed(long atMillis, String source) implements SignInEvent {}

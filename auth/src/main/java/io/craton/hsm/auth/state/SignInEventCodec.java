@@ -1,6 +1,5 @@
 package io.craton.hsm.auth.state;
 
-import io.craton.hsm.auth.state.proto.BreakGlassDisabledProto;
 import static io.craton.hsm.auth.state.SignInRecords.read;
 import static io.craton.hsm.auth.state.SignInRecords.sealed;
 import static io.craton.hsm.auth.state.SignInRecords.source;
@@ -15,6 +14,7 @@ import io.craton.hsm.auth.state.SignInEvent.End;
 import io.craton.hsm.auth.state.proto.AttemptCountedProto;
 import io.craton.hsm.auth.state.proto.AttemptReturnedProto;
 import io.craton.hsm.auth.state.proto.BreakGlassCreatedProto;
+import io.craton.hsm.auth.state.proto.BreakGlassDisabledProto;
 import io.craton.hsm.auth.state.proto.BreakGlassUsedProto;
 import io.craton.hsm.auth.state.proto.EnrolmentAllowedProto;
 import io.craton.hsm.auth.state.proto.EnrolmentPreparedProto;
@@ -110,8 +110,9 @@ public final class SignInEventCodec {
             case SignInEvent.BreakGlassCreated it ->
                 proto.setBreakGlassCreated(
                         BreakGlassCreatedProto.newBuilder().setAt(it.atMillis()).setVerifier(write(it.verifier())));
-            case SignInEvent.BreakGlassDisabled it -> proto.setBreakGlassDisabled(BreakGlassDisabledProto.newBuilder().setAt(it.atMillis()));
- case SignInEvent.BreakGlassUsed it ->
+            case SignInEvent.BreakGlassDisabled it ->
+                proto.setBreakGlassDisabled(BreakGlassDisabledProto.newBuilder().setAt(it.atMillis()));
+            case SignInEvent.BreakGlassUsed it ->
                 proto.setBreakGlassUsed(
                         BreakGlassUsedProto.newBuilder().setAt(it.atMillis()).setSource(it.source()));
         }
@@ -151,7 +152,7 @@ public final class SignInEventCodec {
             case NAME_UNLOCKED -> new SignInEvent.NameUnlocked(read(proto.getNameUnlocked()));
             case BREAK_GLASS_CREATED -> event(proto.getBreakGlassCreated());
             case BREAK_GLASS_DISABLED -> event(proto.getBreakGlassDisabled());
- case BREAK_GLASS_USED -> event(proto.getBreakGlassUsed());
+            case BREAK_GLASS_USED -> event(proto.getBreakGlassUsed());
             case EVENT_NOT_SET -> throw new CorruptRecordException(WHAT + " without a type");
         };
     }

@@ -47,7 +47,8 @@ final class SignInEvolution {
             case SignInEvent.NameUnlocked it -> state.withNames(state.names().minus(it.name()));
             case SignInEvent.BreakGlassCreated it ->
                 state.withBreakGlass(new BreakGlass(Optional.of(it.verifier()), it.atMillis(), 0, 0));
- case SignInEvent.BreakGlassDisabled it -> state.withBreakGlass(new BreakGlass(Optional.empty(), it.atMillis(), 0, 0));
+            case SignInEvent.BreakGlassDisabled it ->
+                state.withBreakGlass(new BreakGlass(Optional.empty(), it.atMillis(), 0, 0));
             case SignInEvent.BreakGlassUsed it ->
                 state.breakGlass()
                         .map(account -> state.withBreakGlass(account.usedAt(it.atMillis())))

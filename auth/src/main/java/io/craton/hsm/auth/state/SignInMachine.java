@@ -48,9 +48,12 @@ public final class SignInMachine {
                 state.breakGlass().isPresent()
                         ? SignInDecision.refused(Fault.BREAK_GLASS)
                         : SignInDecision.accepted(new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
-            case SignInCommand.RotateBreakGlass it -> changeBreakGlass(state, new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
+            case SignInCommand.RotateBreakGlass it ->
+                changeBreakGlass(state, new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
             case SignInCommand.DisableBreakGlass it ->
-                state.breakGlass().filter(account -> account.verifier().isEmpty()).isPresent()
+                state.breakGlass()
+                                .filter(account -> account.verifier().isEmpty())
+                                .isPresent()
                         ? SignInDecision.accepted()
                         : changeBreakGlass(state, new SignInEvent.BreakGlassDisabled(it.atMillis()));
         };
@@ -58,7 +61,8 @@ public final class SignInMachine {
 
     private static SignInDecision changeBreakGlass(SignInState state, SignInEvent change) {
         List<SignInEvent> events = new ArrayList<>(List.of(change));
-        events.addAll(endings(state, session -> session.operator().id().equals(BreakGlass.ID), _ -> false, End.OFFICER));
+        events.addAll(
+                endings(state, session -> session.operator().id().equals(BreakGlass.ID), _ -> false, End.OFFICER));
         return new SignInDecision.Accepted(events);
     }
 

@@ -1,7 +1,5 @@
 package io.craton.hsm.auth.state;
 
-import io.craton.hsm.core.secret.BreakGlassPassword;
-import io.craton.hsm.core.secret.PasswordVerifier;
 import com.google.protobuf.ByteString;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Membership;
@@ -19,6 +17,8 @@ import io.craton.hsm.auth.state.proto.SignInSessionProto;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.secret.BreakGlassPassword;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;

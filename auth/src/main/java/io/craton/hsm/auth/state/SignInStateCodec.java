@@ -85,8 +85,8 @@ public final class SignInStateCodec {
 
     private static BreakGlassProto proto(BreakGlass account) {
         BreakGlassProto.Builder proto = BreakGlassProto.newBuilder();
- account.verifier().map(SignInRecords::write).ifPresent(proto::setVerifier);
- return proto.setChanged(account.changedMillis())
+        account.verifier().map(SignInRecords::write).ifPresent(proto::setVerifier);
+        return proto.setChanged(account.changedMillis())
                 .setUses(account.uses())
                 .setLastUse(account.lastUseMillis())
                 .build();
@@ -150,7 +150,8 @@ public final class SignInStateCodec {
     private static BreakGlass breakGlass(BreakGlassProto proto) {
         Check.known(proto);
         return new BreakGlass(
-                proto.hasVerifier() ? Optional.of(SignInRecords.read(proto.getVerifier())) : Optional.empty(), time(proto.getChanged()),
+                proto.hasVerifier() ? Optional.of(SignInRecords.read(proto.getVerifier())) : Optional.empty(),
+                time(proto.getChanged()),
                 (int) Check.within(0, Integer.MAX_VALUE, proto.getUses(), "uses"),
                 time(proto.getLastUse()));
     }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.util.List;
 
 /** One sample of each event and state. */

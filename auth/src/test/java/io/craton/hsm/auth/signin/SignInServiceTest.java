@@ -1,6 +1,5 @@
 package io.craton.hsm.auth.signin;
 
-import io.craton.hsm.core.secret.BreakGlassPassword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.Authenticator;
@@ -15,7 +14,6 @@ import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
-
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
 import io.craton.hsm.auth.state.SessionTerms;
@@ -26,7 +24,7 @@ import io.craton.hsm.auth.totp.TotpCodes;
 import io.craton.hsm.auth.totp.TotpEnrolment;
 import io.craton.hsm.auth.totp.TotpSecrets;
 import io.craton.hsm.core.Octets;
-import java.io.IOException;
+import io.craton.hsm.core.secret.BreakGlassPassword;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -42,7 +40,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -220,8 +217,8 @@ final class SignInServiceTest {
     void strangersCannotCrowdOutTheBreakGlassPassword() throws Exception {
         String password = rotateBreakGlass();
         BreakGlassAuthenticator local = new BreakGlassAuthenticator(state);
-        List<Callable<Identification>> attempts = new ArrayList<>(
-                Collections.nCopies(32, () -> local.identify(new NameAndPassword("break-glass", "wrong".toCharArray()))));
+        List<Callable<Identification>> attempts = new ArrayList<>(Collections.nCopies(
+                32, () -> local.identify(new NameAndPassword("break-glass", "wrong".toCharArray()))));
         attempts.add(() -> local.identify(new NameAndPassword("break-glass", password.toCharArray())));
 
         try (ExecutorService threads = Executors.newFixedThreadPool(attempts.size())) {
@@ -251,10 +248,12 @@ final class SignInServiceTest {
     void aConfiguredVerifierCreatesTheBreakGlassAccountButNeverEnablesItAgain() {
         OperatorRegister register = new OperatorRegister(state, clock);
         try (BreakGlassPassword password = new BreakGlassPassword(new SecureRandom())) {
-            var verifier = BreakGlassPassword.parseVerifier(password.verifierText()).orElseThrow();
+            var verifier =
+                    BreakGlassPassword.parseVerifier(password.verifierText()).orElseThrow();
 
             assertThat(register.createBreakGlass(verifier)).isTrue();
-            assertThat(breakGlass(new BreakGlassAuthenticator(state), "break-glass", password.reveal())).isInstanceOf(SignIn.Accepted.class);
+            assertThat(breakGlass(new BreakGlassAuthenticator(state), "break-glass", password.reveal()))
+                    .isInstanceOf(SignIn.Accepted.class);
             register.disableBreakGlass();
             assertThat(register.createBreakGlass(verifier)).isFalse();
         }

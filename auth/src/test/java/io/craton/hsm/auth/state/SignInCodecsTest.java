@@ -1,7 +1,5 @@
 package io.craton.hsm.auth.state;
 
-import io.craton.hsm.core.secret.BreakGlassPassword;
-import io.craton.hsm.core.secret.PasswordVerifier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -15,6 +13,8 @@ import io.craton.hsm.auth.state.proto.SessionSeenProto;
 import io.craton.hsm.auth.state.proto.SignInEventProto;
 import io.craton.hsm.auth.state.proto.SignInStateProto;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.secret.BreakGlassPassword;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,8 @@ final class SignInCodecsTest {
 
     @Test
     void keepTheBreakGlassAccountDisabled() {
-        SignInState disabled = SignInMachine.evolve(SignInSamples.STATE, new SignInEvent.BreakGlassDisabled(SignInSamples.T0));
+        SignInState disabled =
+                SignInMachine.evolve(SignInSamples.STATE, new SignInEvent.BreakGlassDisabled(SignInSamples.T0));
 
         assertThat(SignInStateCodec.decode(SignInStateCodec.encode(disabled))).isEqualTo(disabled);
     }

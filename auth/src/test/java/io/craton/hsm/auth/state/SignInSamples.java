@@ -1,12 +1,12 @@
 package io.craton.hsm.auth.state;
 
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class SignInSamples {
             new SignInEvent.NameUnlocked(ALICE),
             new SignInEvent.BreakGlassCreated(T0, VERIFIER),
             new SignInEvent.BreakGlassUsed(T0 + 5, HERE),
- new SignInEvent.BreakGlassDisabled(T0),
+            new SignInEvent.BreakGlassDisabled(T0),
             new SignInEvent.AttemptReturned(HERE));
 
     static final SignInState STATE = SignInState.BLANK

@@ -305,7 +305,14 @@ public enum AdminOperation {
             "Set and unlock the user PIN (requires the SO PIN)",
             Trait.APPROVAL,
             Trait.SECRET),
-    PIN_CHANGE_SO("pin.change-so", PUT, "/api/v1/slots/{slot}/so-pin", MANAGE_TOKENS, "Change the SO PIN (requires the current one)", Trait.APPROVAL, Trait.SECRET),
+    PIN_CHANGE_SO(
+            "pin.change-so",
+            PUT,
+            "/api/v1/slots/{slot}/so-pin",
+            MANAGE_TOKENS,
+            "Change the SO PIN (requires the current one)",
+            Trait.APPROVAL,
+            Trait.SECRET),
     PIN_SET_POLICY(
             "pin.set-policy",
             PUT,
@@ -746,10 +753,21 @@ public enum AdminOperation {
             MANAGE_OPERATORS,
             "End all sessions of an operator",
             Trait.APPROVAL),
-    BREAK_GLASS_ROTATE("break-glass.rotate", POST, "/api/v1/operators/break-glass/rotate", MANAGE_OPERATORS,
-            "Replace the break-glass password with a new one, which is shown once", Trait.APPROVAL, Trait.RETURNS_SECRET),
-    BREAK_GLASS_DISABLE("break-glass.disable", POST, "/api/v1/operators/break-glass/disable", MANAGE_OPERATORS,
-            "Disable the break-glass account and end its sessions", Trait.APPROVAL),
+    BREAK_GLASS_ROTATE(
+            "break-glass.rotate",
+            POST,
+            "/api/v1/operators/break-glass/rotate",
+            MANAGE_OPERATORS,
+            "Replace the break-glass password with a new one, which is shown once",
+            Trait.APPROVAL,
+            Trait.RETURNS_SECRET),
+    BREAK_GLASS_DISABLE(
+            "break-glass.disable",
+            POST,
+            "/api/v1/operators/break-glass/disable",
+            MANAGE_OPERATORS,
+            "Disable the break-glass account and end its sessions",
+            Trait.APPROVAL),
     PROVIDER_LIST(
             "provider.list",
             GET,
@@ -894,10 +912,10 @@ public enum AdminOperation {
         /** A rule can require approval for the operation. */
         APPROVAL,
         /** The request can contain a PIN, a password or a sign-in token. */
- SECRET,
- /** The response contains a secret that approvers must not see. */
- RETURNS_SECRET
- }
+        SECRET,
+        /** The response contains a secret that approvers must not see. */
+        RETURNS_SECRET
+    }
 
     /** The path variable that names one of the caller's token sessions. */
     public static final String TOKEN_SESSION = "token-session";
@@ -912,7 +930,7 @@ public enum AdminOperation {
     private final String title;
     private final boolean supportsApproval;
     private final boolean carriesSecret;
- private final boolean returnsSecret;
+    private final boolean returnsSecret;
 
     AdminOperation(
             String id, HttpMethod method, String path, @Nullable Permission permission, String title, Trait... traits) {
@@ -923,7 +941,7 @@ public enum AdminOperation {
         this.title = title;
         this.supportsApproval = Arrays.asList(traits).contains(Trait.APPROVAL);
         this.carriesSecret = Arrays.asList(traits).contains(Trait.SECRET);
- this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
+        this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
     }
 
     private static Map<String, AdminOperation> byName() {
@@ -1021,6 +1039,9 @@ public enum AdminOperation {
      * session, the requester has to repeat it instead.
      */
     public boolean executesOnApproval() {
-        return supportsApproval && !carriesSecret && !returnsSecret && !variables().contains(TOKEN_SESSION);
+        return supportsApproval
+                && !carriesSecret
+                && !returnsSecret
+                && !variables().contains(TOKEN_SESSION);
     }
 }

@@ -50,7 +50,9 @@ public final class BreakGlassPassword implements AutoCloseable {
     public static Optional<PasswordVerifier> parseVerifier(String text) {
         return text.matches("[0-9a-f]{" + VERIFIER_DIGITS + "}")
                 ? Optional.of(new PasswordVerifier(
-                        Octets.ofHex(text.substring(0, SALT_DIGITS)), ITERATIONS, Octets.ofHex(text.substring(SALT_DIGITS))))
+                        Octets.ofHex(text.substring(0, SALT_DIGITS)),
+                        ITERATIONS,
+                        Octets.ofHex(text.substring(SALT_DIGITS))))
                 : Optional.empty();
     }
 

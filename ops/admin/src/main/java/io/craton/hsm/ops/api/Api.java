@@ -70,7 +70,7 @@ public final class Api {
                         new DiagnosticsResource(configuration, version).routes(),
                         new ProviderResource(configuration, node).routes(),
                         new OperatorResource(node).routes(),
- new BreakGlassResource(node).routes(),
+                        new BreakGlassResource(node).routes(),
                         new OperatorCertificateResource(node).routes(),
                         new RoleResource(node).routes(),
                         new SignInPolicyResource(node).routes(),

@@ -24,9 +24,17 @@ public record ApiCall<Q>(
         Optional<Operator> operator,
         Map<String, String> parameters,
         Q request,
-        long deadlineNanos, Clearance clearance) {
+        long deadlineNanos,
+        Clearance clearance) {
     /** A call without approvals. */
-    public ApiCall(String requestId, String source, List<X509Certificate> chain, Optional<Operator> operator, Map<String, String> parameters, Q request, long deadlineNanos) {
+    public ApiCall(
+            String requestId,
+            String source,
+            List<X509Certificate> chain,
+            Optional<Operator> operator,
+            Map<String, String> parameters,
+            Q request,
+            long deadlineNanos) {
         this(requestId, source, chain, operator, parameters, request, deadlineNanos, Clearance.NONE);
     }
 
@@ -44,7 +52,15 @@ public record ApiCall<Q>(
     }
 
     ApiCall<Q> approvedAs(ChangeSummary change, int approvals) {
-        return new ApiCall<>(requestId, source, chain, operator, parameters, request, deadlineNanos, new Clearance(approvals, Optional.of(change)));
+        return new ApiCall<>(
+                requestId,
+                source,
+                chain,
+                operator,
+                parameters,
+                request,
+                deadlineNanos,
+                new Clearance(approvals, Optional.of(change)));
     }
 
     /** The authenticated caller. Not available on open routes. */

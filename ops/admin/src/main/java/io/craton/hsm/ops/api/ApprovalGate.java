@@ -65,7 +65,8 @@ final class ApprovalGate {
 
     private int needed(Route<?, ?> route, ApiCall<?> call) {
         return node.operatorSettings()
-                .map(service -> SeparationOfDuties.needed(route.operation(), new Proposal(node, CertificateDuties.of(service), call)))
+                .map(service -> SeparationOfDuties.needed(
+                        route.operation(), new Proposal(node, CertificateDuties.of(service), call)))
                 .orElseGet(() -> approvers.getOrDefault(route.operation(), 0));
     }
 
@@ -105,7 +106,7 @@ final class ApprovalGate {
                     yield new RouteResult.Pending<>(PendingApproval.of(route.operation(), stored, previous));
                 }
                 case ApprovalStatus.Started(StoredRequest stored) -> execute(approvals, route, call, summary, stored);
- case ApprovalStatus.AlreadyExecuted(StoredRequest stored) ->
+                case ApprovalStatus.AlreadyExecuted(StoredRequest stored) ->
                     RouteResult.refused(
                             ProblemKind.CONFLICT,
                             "You already made this request (" + stored.id() + "). "
@@ -163,8 +164,8 @@ final class ApprovalGate {
                         ApprovalEntry.OUTDATED + "The change now needs more approvals. Request it again.");
             }
             return audit.handle(
-                    route.handledBy(
-                            call -> unchanged(route, call, stored).then(summary -> claimAndExecute(route, call, summary, stored))),
+                    route.handledBy(call -> unchanged(route, call, stored)
+                            .then(summary -> claimAndExecute(route, call, summary, stored))),
                     new ApiCall<>(
                             original.requestId(),
                             original.source(),
@@ -205,8 +206,13 @@ final class ApprovalGate {
      * failure the change may have been made, so the claim is never released.
      */
     private static <Q extends Record, R> RouteResult<R> execute(
-            ApprovalService approvals, Route<Q, R> route, ApiCall<Q> call, ChangeSummary summary, StoredRequest stored) {
-        RouteResult<R> result = route.handler().handle(call.approvedAs(summary, stored.request().needed()));
+            ApprovalService approvals,
+            Route<Q, R> route,
+            ApiCall<Q> call,
+            ChangeSummary summary,
+            StoredRequest stored) {
+        RouteResult<R> result =
+                route.handler().handle(call.approvedAs(summary, stored.request().needed()));
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))) {
             approvals.finish(stored, call.requestId(), true);
         } else if (problem.status() < ProblemKind.DEFECT.status()) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import static io.craton.hsm.core.admin.AdminOperation.BREAK_GLASS_ROTATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_GRANT;
@@ -10,6 +9,7 @@ import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_UNGRANT;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.ATTESTATION_KEY_CERTIFY;
 import static io.craton.hsm.core.admin.AdminOperation.ATTESTATION_KEY_CSR;
+import static io.craton.hsm.core.admin.AdminOperation.BREAK_GLASS_ROTATE;
 import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_PROTECT;
 import static io.craton.hsm.core.admin.AdminOperation.GROUP_TRANSFER_LEADERSHIP;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ACTIVATE;
@@ -80,10 +80,18 @@ final class ApprovalGuards {
 
     /** A rotation generates a key, deactivates another, and lets the counters of usage limits start again. */
     private static final List<AdminOperation> ROTATION = List.of(
-            KEY_ROTATE, KEY_ROTATION_COMPLETE, KEY_GENERATE, KEY_SUSPEND, KEY_DEACTIVATE, KEY_COMPROMISE, KEY_LIMIT_SET, KEY_LIMIT_REMOVE);
+            KEY_ROTATE,
+            KEY_ROTATION_COMPLETE,
+            KEY_GENERATE,
+            KEY_SUSPEND,
+            KEY_DEACTIVATE,
+            KEY_COMPROMISE,
+            KEY_LIMIT_SET,
+            KEY_LIMIT_REMOVE);
 
     /** Each of these can destroy a key, which also ends its use. */
-    private static final List<AdminOperation> DESTRUCTION = List.of(OBJECT_DESTROY, KEY_SUSPEND, KEY_DEACTIVATE, KEY_COMPROMISE);
+    private static final List<AdminOperation> DESTRUCTION =
+            List.of(OBJECT_DESTROY, KEY_SUSPEND, KEY_DEACTIVATE, KEY_COMPROMISE);
 
     /** They destroy or expose keys without the secret that protects them. */
     private static final List<Guard> NEVER_ALONE = List.of(
@@ -95,7 +103,7 @@ final class ApprovalGuards {
     /** They can give one person a second identity, which approves that person's requests or makes them. */
     private static final List<Guard> NEW_IDENTITIES = List.of(
             strictest(PROVIDER_SET),
- strictest(BREAK_GLASS_ROTATE),
+            strictest(BREAK_GLASS_ROTATE),
             strictest(ROLE_GRANT).when(it -> it.grants(Role.APPROVER) || it.grants(Role.SECURITY_OFFICER)),
             strictest(ROLE_GRANT).when(Proposal::empowersEnrolledCertificate),
             strictest(OPERATOR_CERTIFICATE_CREATE).when(Proposal::enrolsMoreThanNewViewer),
@@ -117,7 +125,8 @@ final class ApprovalGuards {
             like(TOKEN_DESTROY, TOKEN_INIT, TOKEN_FORCE_INIT, APPLICATION_UNGRANT),
             like(TOKEN_DESTROY, DESTRUCTION),
             like(TOKEN_BACKUP, TOKEN_SESSION_OPEN, KEY_EXPORT, TRANSFER_TRUST, TRANSFER_EXPORT),
-            // A restore brings back any keys, states, limits, schedules and trust, and whoever can open a backup can edit it.
+            // A restore brings back any keys, states, limits, schedules and trust, and whoever can open a backup can
+            // edit it.
             like(TOKEN_RESTORE, TOKEN_CREATE, TOKEN_INIT, KEY_GENERATE, KEY_IMPORT, TRANSFER_TRUST, KEY_ACTIVATE),
             like(TOKEN_RESTORE, KEY_LIMIT_SET, KEY_LIMIT_REMOVE, KEY_ROTATION_SET, KEY_ROTATION_REMOVE),
             like(PIN_RESET, PIN_UNLOCK),
@@ -153,9 +162,11 @@ final class ApprovalGuards {
                     NEW_IDENTITIES.stream(),
                     SAME_EFFECT.stream(),
                     // A second identity with the role could request a change that its owner then approves.
-                    Stream.of(Role.values()).map(role -> like(ROLE_GRANT, permittedTo(role)).when(it -> it.grants(role))),
+                    Stream.of(Role.values())
+                            .map(role -> like(ROLE_GRANT, permittedTo(role)).when(it -> it.grants(role))),
                     // A rule guards itself.
-                    Stream.of(AdminOperation.values()).map(ruled -> like(APPROVAL_RULE_SET, ruled).when(it -> it.setsRuleOf(ruled))))
+                    Stream.of(AdminOperation.values())
+                            .map(ruled -> like(APPROVAL_RULE_SET, ruled).when(it -> it.setsRuleOf(ruled))))
             .flatMap(Function.identity())
             .toList();
 
@@ -195,12 +206,18 @@ final class ApprovalGuards {
     }
 
     private static Guard like(AdminOperation operation, List<AdminOperation> ruled) {
-        return new Guard(operation, settings -> ruled.stream().mapToInt(settings::approvers).max().orElse(0), EVERY_CALL);
+        return new Guard(
+                operation,
+                settings -> ruled.stream().mapToInt(settings::approvers).max().orElse(0),
+                EVERY_CALL);
     }
 
     private static List<AdminOperation> permittedTo(Role role) {
         return Stream.of(AdminOperation.values())
-                .filter(operation -> operation.permission().filter(it -> PermissionTable.allows(Set.of(role), it)).isPresent())
+                .filter(operation -> operation
+                        .permission()
+                        .filter(it -> PermissionTable.allows(Set.of(role), it))
+                        .isPresent())
                 .toList();
     }
 }

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.api.OperatorResource.ActionResult;
 import io.craton.hsm.ops.api.Route.Nothing;
@@ -26,9 +26,19 @@ final class BreakGlassResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.BREAK_GLASS_ROTATE, Nothing.class, NewPassword.class, _ -> OptionalServices.ofSignIn(node, BreakGlassResource::rotate))
-                        .describedAs(_ -> "Give the requester a new break-glass password: its holder can change roles and approval rules without approval"),
-                new Route<>(AdminOperation.BREAK_GLASS_DISABLE, Nothing.class, ActionResult.class, _ -> OptionalServices.ofSignIn(node, BreakGlassResource::disable))
+                new Route<>(
+                                AdminOperation.BREAK_GLASS_ROTATE,
+                                Nothing.class,
+                                NewPassword.class,
+                                _ -> OptionalServices.ofSignIn(node, BreakGlassResource::rotate))
+                        .describedAs(
+                                _ ->
+                                        "Give the requester a new break-glass password: its holder can change roles and approval rules without approval"),
+                new Route<>(
+                                AdminOperation.BREAK_GLASS_DISABLE,
+                                Nothing.class,
+                                ActionResult.class,
+                                _ -> OptionalServices.ofSignIn(node, BreakGlassResource::disable))
                         .describedAs(_ -> "Disable the break-glass account and end its sessions"));
     }
 
@@ -41,6 +51,7 @@ final class BreakGlassResource {
 
     private static RouteResult<ActionResult> disable(OperatorSignInService signIn) {
         boolean changed = signIn.register().disableBreakGlass().changed();
-        return RouteResult.of(new ActionResult(changed, changed ? "Break-glass account disabled." : "The break-glass account is already disabled."));
+        return RouteResult.of(new ActionResult(
+                changed, changed ? "Break-glass account disabled." : "The break-glass account is already disabled."));
     }
 }

@@ -1,9 +1,7 @@
 package io.craton.hsm.ops.api;
 
-import java.util.List;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
@@ -11,8 +9,7 @@ import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
-import java.util.Collection;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 

@@ -190,9 +190,10 @@ final class KeyProtectionResource {
         return RouteResult.of(Route.Done.DONE);
     }
 
-    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, ApiCall<Switch> call) throws UnavailableException {
- Pin passphrase = call.request().passphrase();
- Pin shares = call.request().shares();
+    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, ApiCall<Switch> call)
+            throws UnavailableException {
+        Pin passphrase = call.request().passphrase();
+        Pin shares = call.request().shares();
         Optional<KeyLock> lock = Optional.empty();
         if (passphrase != null) {
             int characters = passphrase.length();

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import static io.craton.hsm.ops.api.ChangeSummary.quote;
 
 import io.craton.hsm.actors.agreed.AgreedState.Change;
@@ -10,8 +9,8 @@ import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
-import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
@@ -212,17 +211,17 @@ final class OperatorCertificateResource {
 
     private static ChangeSummary summary(CertificateDuties duties, EnrolledCertificate certificate) {
         return ChangeSummary.of("Enrol a certificate for " + terms(duties, certificate)
-                                        + (duties.isKnown(certificate.holder()) ? "; this name is already in use" : "")
-                                        + "; check that " + quote(certificate.name()) + " created it: SHA-256 "
-                                        + certificate.fingerprint().toHex())
-                                .basedOn(duties.registry().revocations().stream()
-                                        .filter(it -> it.isOf(certificate.name()))
-                                        .map(CertificateRevocation::atMillis)
-                                        .toList());
+                        + (duties.isKnown(certificate.holder()) ? "; this name is already in use" : "")
+                        + "; check that " + quote(certificate.name()) + " created it: SHA-256 "
+                        + certificate.fingerprint().toHex())
+                .basedOn(duties.registry().revocations().stream()
+                        .filter(it -> it.isOf(certificate.name()))
+                        .map(CertificateRevocation::atMillis)
+                        .toList());
     }
 
-    private RouteResult<CertificatesChanged> enrol(
-            OperatorSettingsService service, ApiCall<CertificateEnrolment> call) throws UnavailableException {
+    private RouteResult<CertificatesChanged> enrol(OperatorSettingsService service, ApiCall<CertificateEnrolment> call)
+            throws UnavailableException {
         return service.certificates().change(registry -> {
             CertificateDuties duties = new CertificateDuties(service.fence(), registry);
             return change(
@@ -233,8 +232,12 @@ final class OperatorCertificateResource {
         });
     }
 
-    private RouteResult<EnrolledCertificate> cleared(CertificateDuties duties, EnrolledCertificate certificate, ApiCall<?> call) {
-        return SeparationOfDuties.isCleared(AdminOperation.OPERATOR_CERTIFICATE_CREATE, new Proposal(node, duties, call), summary(duties, certificate))
+    private RouteResult<EnrolledCertificate> cleared(
+            CertificateDuties duties, EnrolledCertificate certificate, ApiCall<?> call) {
+        return SeparationOfDuties.isCleared(
+                        AdminOperation.OPERATOR_CERTIFICATE_CREATE,
+                        new Proposal(node, duties, call),
+                        summary(duties, certificate))
                 ? RouteResult.of(certificate)
                 : RouteResult.refused(ProblemKind.CONFLICT, Clearance.OVERTAKEN);
     }

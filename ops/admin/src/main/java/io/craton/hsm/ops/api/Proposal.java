@@ -33,7 +33,9 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     }
 
     boolean renewsOwnCertificate() {
-        return enrolled().filter(certificate -> duties.isRenewal(certificate, call)).isPresent();
+        return enrolled()
+                .filter(certificate -> duties.isRenewal(certificate, call))
+                .isPresent();
     }
 
     boolean enrolsMoreThanNewViewer() {
@@ -57,7 +59,8 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     private boolean hasNeverSignedIn(OperatorId operator) {
         return OptionalServices.ofSignIn(node, signIn -> {
                     OperatorRegister.Entry entry = signIn.register().find(operator);
-                    return RouteResult.of(!entry.secondFactor() && entry.sessions().isEmpty());
+                    return RouteResult.of(
+                            !entry.secondFactor() && entry.sessions().isEmpty());
                 })
                 .equals(RouteResult.of(true));
     }
@@ -79,7 +82,9 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
         SignInPolicy now = settings().policy();
         List<String> roles = change.secondFactorRoles();
         String certificates = change.certificateSecondFactor();
-        return (roles != null && !roles.containsAll(SettingsRoutes.labels(now.secondFactor().requiredFor())))
+        return (roles != null
+                        && !roles.containsAll(
+                                SettingsRoutes.labels(now.secondFactor().requiredFor())))
                 || (certificates != null && now.certificatesNeedCode() && !certificates.equals("required"));
     }
 
@@ -93,7 +98,8 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     }
 
     boolean removesCredential() {
-        return call.request() instanceof RegistryResource.ApplicationChange change && hasAny(change.removeCredentials());
+        return call.request() instanceof RegistryResource.ApplicationChange change
+                && hasAny(change.removeCredentials());
     }
 
     private static boolean hasAny(@Nullable List<String> credentials) {

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.ProviderDefinition;
@@ -55,9 +55,9 @@ final class RoleResource {
     record Roles(List<String> roles, List<PermissionEntry> permissions, List<Assignment> assignments) {}
 
     /** Keeps a description below the size limit of an approval request. */
- private static final int MAX_LISTED_HOLDERS = 4;
+    private static final int MAX_LISTED_HOLDERS = 4;
 
- private final SettingsRoutes settings;
+    private final SettingsRoutes settings;
 
     RoleResource(NodeAccess node) {
         this.settings = new SettingsRoutes(node);
@@ -96,7 +96,7 @@ final class RoleResource {
     }
 
     private static Edit grant(CertificateDuties duties, ApiCall<Assignment> call) {
- OperatorSettings now = duties.rules().settings();
+        OperatorSettings now = duties.rules().settings();
         Assignee assignee = assignee(now, call.request());
         Set<Role> granted = ApiSettings.roles(call.request().roles());
         if (assignee.mayInclude(call.caller())) {
@@ -112,14 +112,20 @@ final class RoleResource {
 
     /** Approvers must know who gets the roles: anyone may have enrolled a viewer in a group that had none yet. */
     private static ChangeSummary withHolders(ChangeSummary grant, List<EnrolledCertificate> reached) {
-        List<String> names = reached.stream().map(it -> ChangeSummary.quote(it.name())).distinct().sorted().toList();
+        List<String> names = reached.stream()
+                .map(it -> ChangeSummary.quote(it.name()))
+                .distinct()
+                .sorted()
+                .toList();
         if (names.isEmpty()) {
             return grant;
         }
         String listed = names.size() > MAX_LISTED_HOLDERS
                 ? names.size() + " operators; see 'craton-admin operator certificate list'"
                 : String.join(", ", names);
-        return new ChangeSummary(grant.words() + ", which includes the enrolled certificates of " + listed, grant.basis()).basedOn(names);
+        return new ChangeSummary(
+                        grant.words() + ", which includes the enrolled certificates of " + listed, grant.basis())
+                .basedOn(names);
     }
 
     private static Edit revoke(OperatorSettings now, ApiCall<Assignment> call) {

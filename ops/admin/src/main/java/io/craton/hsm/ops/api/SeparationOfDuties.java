@@ -5,21 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeText;
-import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
-import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The rules that keep operators from changing their own permissions, and from avoiding approvals. */
 final class SeparationOfDuties {
@@ -28,16 +21,16 @@ final class SeparationOfDuties {
     /** The changes by which the break-glass account repairs access. Approvers may be unable to sign in then. */
     private static final Set<AdminOperation> REPAIRS = EnumSet.of(
             AdminOperation.BREAK_GLASS_ROTATE,
-AdminOperation.BREAK_GLASS_DISABLE,
-AdminOperation.ROLE_GRANT,
+            AdminOperation.BREAK_GLASS_DISABLE,
+            AdminOperation.ROLE_GRANT,
             AdminOperation.ROLE_REVOKE,
             AdminOperation.PROVIDER_SET,
             AdminOperation.PROVIDER_REMOVE,
             AdminOperation.OPERATOR_CERTIFICATE_CREATE,
             AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
             AdminOperation.OPERATOR_ALLOW_ENROLMENT,
-AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
-AdminOperation.SIGN_IN_POLICY_SET,
+            AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
+            AdminOperation.SIGN_IN_POLICY_SET,
             AdminOperation.APPROVAL_RULE_SET);
 
     private SeparationOfDuties() {}

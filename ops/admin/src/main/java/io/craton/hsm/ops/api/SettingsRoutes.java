@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import java.util.function.BiFunction;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
@@ -22,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Builds the routes that read and change the operator settings, with the checks that all changes share. */
@@ -69,20 +69,31 @@ final class SettingsRoutes {
     }
 
     <Q extends Record> Route<Q, ActionResult> change(AdminOperation operation, Class<Q> request, Editor<Q> editor) {
-        return changeWithCertificates(operation, request, (now, call) -> editor.edit(now.rules().settings(), call));
+        return changeWithCertificates(
+                operation, request, (now, call) -> editor.edit(now.rules().settings(), call));
     }
 
     /** As {@link #change}, for an editor that also reads the enrolled certificates. */
     <Q extends Record> Route<Q, ActionResult> changeWithCertificates(
             AdminOperation operation, Class<Q> request, BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor) {
-        return new Route<>(operation, request, ActionResult.class, call -> with(service -> commit(service, operation, editor, call)))
-                .describedBy(call -> with(service -> checked(editor, CertificateDuties.of(service), call).summary()));
+        return new Route<>(
+                        operation,
+                        request,
+                        ActionResult.class,
+                        call -> with(service -> commit(service, operation, editor, call)))
+                .describedBy(call -> with(service ->
+                        checked(editor, CertificateDuties.of(service), call).summary()));
     }
 
-    private <Q> ActionResult commit(OperatorSettingsService service, AdminOperation operation, BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor, ApiCall<Q> call) {
+    private <Q> ActionResult commit(
+            OperatorSettingsService service,
+            AdminOperation operation,
+            BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor,
+            ApiCall<Q> call) {
         AtomicReference<String> done = new AtomicReference<>("");
         boolean changed = service.change(now -> {
-            CertificateDuties duties = new CertificateDuties(new AccessRules(now), service.certificates().fence());
+            CertificateDuties duties = new CertificateDuties(
+                    new AccessRules(now), service.certificates().fence());
             Edit edit = checked(editor, duties, call);
             if (!SeparationOfDuties.isCleared(operation, new Proposal(node, duties, call), edit.summary())) {
                 throw new RefusedException(ProblemKind.CONFLICT, Clearance.OVERTAKEN);
@@ -93,7 +104,8 @@ final class SettingsRoutes {
         return new ActionResult(changed, changed ? Objects.requireNonNull(done.get()) : "Nothing to change.");
     }
 
-    private static <Q> Edit checked(BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor, CertificateDuties duties, ApiCall<Q> call) {
+    private static <Q> Edit checked(
+            BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor, CertificateDuties duties, ApiCall<Q> call) {
         Edit edit = editor.apply(duties, call);
         OperatorSettings now = duties.rules().settings();
         OperatorSettings next = edit.settings();

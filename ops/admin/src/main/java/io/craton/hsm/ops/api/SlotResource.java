@@ -23,8 +23,8 @@ final class SlotResource {
 
     record UserPinRequest(Pin soPin, Pin newPin) {}
 
- /** @param soPin the current one */
- record SoPinRequest(Pin soPin, Pin newPin) {}
+    /** @param soPin the current one */
+    record SoPinRequest(Pin soPin, Pin newPin) {}
 
     private final NodeAccess access;
     private final SlotReader slots;
@@ -65,10 +65,16 @@ final class SlotResource {
                                 call,
                                 token -> "Set a new user PIN for " + token.name()
                                         + ": the current user PIN stops working")),
-                new Route<>(AdminOperation.PIN_CHANGE_SO, SoPinRequest.class, Done.class,
+                new Route<>(
+                                AdminOperation.PIN_CHANGE_SO,
+                                SoPinRequest.class,
+                                Done.class,
                                 call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> soPin(hsm, slot, call))))
-                        .describedBy(call -> TokenWords.describe(access, call,
-                                token -> "Change the SO PIN of " + token.name() + ": the current SO PIN stops working")));
+                        .describedBy(call -> TokenWords.describe(
+                                access,
+                                call,
+                                token -> "Change the SO PIN of " + token.name()
+                                        + ": the current SO PIN stops working")));
     }
 
     static <Q, R> RouteResult<R> inSlot(ApiCall<Q> call, Function<SlotId, RouteResult<R>> next) {
@@ -125,31 +131,51 @@ final class SlotResource {
 
     private RouteResult<Done> userPin(HsmService hsm, SlotId slot, ApiCall<UserPinRequest> call) {
         UserPinRequest pins = call.request();
-        return asSecurityOfficer(hsm, slot, call, pins.soPin(), session -> new HsmRequest.InitPin(session, pins.newPin().into(hsm.secrets())));
+        return asSecurityOfficer(
+                hsm,
+                slot,
+                call,
+                pins.soPin(),
+                session -> new HsmRequest.InitPin(session, pins.newPin().into(hsm.secrets())));
     }
 
     private RouteResult<Done> soPin(HsmService hsm, SlotId slot, ApiCall<SoPinRequest> call) {
         SoPinRequest pins = call.request();
         try (Pin forLogin = new Pin(pins.soPin().copy())) {
-            return asSecurityOfficer(hsm, slot, call, forLogin,
-                    session -> new HsmRequest.SetPin(session, pins.soPin().into(hsm.secrets()), pins.newPin().into(hsm.secrets())));
+            return asSecurityOfficer(
+                    hsm,
+                    slot,
+                    call,
+                    forLogin,
+                    session -> new HsmRequest.SetPin(
+                            session,
+                            pins.soPin().into(hsm.secrets()),
+                            pins.newPin().into(hsm.secrets())));
         }
     }
 
     private RouteResult<Done> asSecurityOfficer(
-            HsmService hsm, SlotId slot, ApiCall<?> call, Pin soPin, Function<SessionHandle, HsmRequest<Outcome.Unit>> change) {
+            HsmService hsm,
+            SlotId slot,
+            ApiCall<?> call,
+            Pin soPin,
+            Function<SessionHandle, HsmRequest<Outcome.Unit>> change) {
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
         Outcome<SessionHandle> opened =
                 hsm.ask(caller.next(call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));
         try {
             Outcome<Outcome.Unit> done = opened.flatMap(session -> hsm.ask(
                             caller.next(call.deadlineNanos()),
-                            new HsmRequest.Login(
-                                    session,
-                                    Role.SECURITY_OFFICER,
-                                    soPin.into(hsm.secrets()))).flatMap(_ -> hsm.ask(caller.next(call.deadlineNanos()), change.apply(session))));
+                            new HsmRequest.Login(session, Role.SECURITY_OFFICER, soPin.into(hsm.secrets())))
+                    .flatMap(_ -> hsm.ask(caller.next(call.deadlineNanos()), change.apply(session))));
             return done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
-                    ? refused(fault, fault == Fault.PIN_INCORRECT ? "The SO PIN is incorrect." : Problem.of(fault).detail(), slot, call)
+                    ? refused(
+                            fault,
+                            fault == Fault.PIN_INCORRECT
+                                    ? "The SO PIN is incorrect."
+                                    : Problem.of(fault).detail(),
+                            slot,
+                            call)
                     : RouteResult.of(Done.DONE);
         } finally {
             if (opened.isDone()) {

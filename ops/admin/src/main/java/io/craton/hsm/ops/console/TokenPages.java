@@ -31,8 +31,9 @@ final class TokenPages implements Area {
         routes.change(change("force-init", AdminOperation.TOKEN_FORCE_INIT, "").with("serial", "soPin", "userPin"));
         routes.change(
                 change("user-pin", AdminOperation.PIN_RESET, "User PIN set.").with("soPin", "newPin"));
-        routes.change(change("so-pin", AdminOperation.PIN_CHANGE_SO, "SO PIN changed.").with("soPin", "newPin"));
- routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
+        routes.change(change("so-pin", AdminOperation.PIN_CHANGE_SO, "SO PIN changed.")
+                .with("soPin", "newPin"));
+        routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
                 .with(List.of("minPinLength"), List.of("minPinLength")));
         routes.change(
                 change("unlock", AdminOperation.PIN_UNLOCK, "PIN unlocked.").with("pin"));

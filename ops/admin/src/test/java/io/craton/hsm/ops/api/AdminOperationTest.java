@@ -129,7 +129,9 @@ class AdminOperationTest {
         if (!operation.supportsApproval()) {
             return "";
         }
-        String repeat = operation.carriesSecret() || !operation.variables().contains(AdminOperation.TOKEN_SESSION) ? "repeat (secret)" : "repeat (token session)";
+        String repeat = operation.carriesSecret() || !operation.variables().contains(AdminOperation.TOKEN_SESSION)
+                ? "repeat (secret)"
+                : "repeat (token session)";
         return "| `%s` | %s |\n".formatted(operation.id(), operation.executesOnApproval() ? "executed" : repeat);
     }
 }

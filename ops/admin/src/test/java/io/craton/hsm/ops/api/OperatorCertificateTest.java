@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.auth.certificate.CertificateEvent;
-import io.craton.hsm.actors.agreed.AgreedState;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_LIST;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_CREATE;
@@ -14,10 +12,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
@@ -184,7 +184,8 @@ class OperatorCertificateTest {
     @Test
     void aGrantAndAnEnrolmentAtTheSameMomentDoNotAvoidApproval() throws Exception {
         Caller olga = olga();
-        Map<String, String> racer = Map.of("name", "racer", "certificate", Files.readString(selfSigned("/CN=racer/OU=viewers/OU=race")));
+        Map<String, String> racer =
+                Map.of("name", "racer", "certificate", Files.readString(selfSigned("/CN=racer/OU=viewers/OU=race")));
         String grant = "{'provider':'certificate','group':'ou=race','roles':['crypto-officer']}";
         store.beforeCommit = () -> assertStatus(200, node.post(olga, OPERATOR_CERTIFICATE_CREATE, racer));
 
@@ -195,9 +196,11 @@ class OperatorCertificateTest {
     @Test
     void anApprovedGrantReachesNoCertificateThatItsApproverWasNotToldOf() throws Exception {
         Caller olga = olga();
-        Map<String, String> late = Map.of("name", "late", "certificate", Files.readString(selfSigned("/CN=late/OU=viewers/OU=team")));
+        Map<String, String> late =
+                Map.of("name", "late", "certificate", Files.readString(selfSigned("/CN=late/OU=viewers/OU=team")));
         enrolled("tina", "/OU=viewers/OU=team");
-        assertThat(node.post(olga, ROLE_GRANT, "{'provider':'certificate','group':'ou=team','roles':['approver']}").toString())
+        assertThat(node.post(olga, ROLE_GRANT, "{'provider':'certificate','group':'ou=team','roles':['approver']}")
+                        .toString())
                 .contains("the enrolled certificates of \"tina\"");
         store.beforeCommit = () -> assertStatus(200, node.post(olga, OPERATOR_CERTIFICATE_CREATE, late));
 
@@ -270,7 +273,7 @@ class OperatorCertificateTest {
     void aSecondIdentityGetsNoRolesUnderARuleWithoutItsApprovals() throws Exception {
         Caller ada = node.holder("ada", "approvers", "crypto");
         assertStatus(202, enrol(ada, "double", selfSigned("/CN=double/OU=crypto")));
- assertStatus(200, enrol(ada, "sleeper", selfSigned("/CN=sleeper/OU=viewers")));
+        assertStatus(200, enrol(ada, "sleeper", selfSigned("/CN=sleeper/OU=viewers")));
         assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'token.destroy','approvers':1}"));
 
         assertStatus(

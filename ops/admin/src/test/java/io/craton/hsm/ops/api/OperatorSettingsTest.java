@@ -173,7 +173,8 @@ class OperatorSettingsTest {
     @Test
     void noOneApprovesAChangeToTheirOwnProvider() throws IOException {
         done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
- done(node.post(BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','name':'carl','roles':['approver','security-officer']}"));
+        done(node.post(
+                BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','name':'carl','roles':['approver','security-officer']}"));
         require("provider.remove", 1);
         refused(node.post(olga(), PROVIDER_REMOVE, "{'provider':'corp'}"), 202, "");
         Operator carl = new Operator(
@@ -189,7 +190,7 @@ class OperatorSettingsTest {
     @Test
     void aRuleGuardsItselfAndTheCreationOfApprovers() throws IOException {
         done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
- done(node.post(BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','group':'cn=a,dc=example','roles':['approver']}"));
+        done(node.post(BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','group':'cn=a,dc=example','roles':['approver']}"));
         require("node.drain", 2);
         refused(node.post(olga(), APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 202, "2 more");
         done(node.approve(anne()));
@@ -228,11 +229,17 @@ class OperatorSettingsTest {
         done(node.approve(anne()));
         assertThat(node.signIn.check("local").orElseThrow().works()).isFalse();
 
-        String password = node.post(olga(), AdminOperation.BREAK_GLASS_ROTATE, "{}").answer().orElseThrow().path("password").asText();
+        String password = node.post(olga(), AdminOperation.BREAK_GLASS_ROTATE, "{}")
+                .answer()
+                .orElseThrow()
+                .path("password")
+                .asText();
 
         assertThat(password).hasSize(39);
         assertThat(node.signIn.check("local").orElseThrow().works()).isTrue();
-        assertThat(node.get(anne(), APPROVAL_LIST) + " " + node.trail.entries).contains("break-glass.rotate").doesNotContain(password);
+        assertThat(node.get(anne(), APPROVAL_LIST) + " " + node.trail.entries)
+                .contains("break-glass.rotate")
+                .doesNotContain(password);
         done(node.post(BREAK_GLASS, AdminOperation.BREAK_GLASS_ROTATE, "{}"));
         done(node.post(olga(), AdminOperation.BREAK_GLASS_DISABLE, "{}"));
         assertThat(node.signIn.check("local").orElseThrow().words()).contains("disabled");
@@ -252,7 +259,8 @@ class OperatorSettingsTest {
         store.beforeCommit = () -> require("node.drain", 1);
 
         refused(node.post(olga, APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 409, "came first");
-        assertThat(node.settings.current().settings().approvers(AdminOperation.NODE_DRAIN)).isEqualTo(1);
+        assertThat(node.settings.current().settings().approvers(AdminOperation.NODE_DRAIN))
+                .isEqualTo(1);
     }
 
     @Test
@@ -278,8 +286,11 @@ class OperatorSettingsTest {
         assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
         assertThat(List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_DESTROY))
                 .allMatch(operation -> needed("object.destroy", operation, any) == 2);
-        assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any)).isEqualTo(2);
-        assertThat(needed("node.drain", AdminOperation.CLUSTER_KEY_PROTECT, any)).as("if the protection is unknown").isEqualTo(1);
+        assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any))
+                .isEqualTo(2);
+        assertThat(needed("node.drain", AdminOperation.CLUSTER_KEY_PROTECT, any))
+                .as("if the protection is unknown")
+                .isEqualTo(1);
     }
 
     @Test
@@ -302,7 +313,8 @@ class OperatorSettingsTest {
         ApiCall<Record> call =
                 new ApiCall<>("id", "192.0.2.1", List.of(), Optional.of(olga().operator()), Map.of(), request, 0);
         node.settings.change(now -> now.withApprovers(rule, 2));
-        int needed = SeparationOfDuties.needed(operation, new Proposal(FakeNode.AWAY, CertificateDuties.of(node.settings), call));
+        int needed = SeparationOfDuties.needed(
+                operation, new Proposal(FakeNode.AWAY, CertificateDuties.of(node.settings), call));
         node.settings.change(now -> now.withApprovers(rule, 0));
         return needed;
     }
@@ -325,7 +337,8 @@ class OperatorSettingsTest {
         assertThat(node.get(olga(), APPROVAL_RULE_LIST).path("rules"))
                 .filteredOn(rule -> rule.path("builtIn").asInt() > 0)
                 .extracting(rule -> rule.path("operation").asText())
-                .containsExactly("break-glass.rotate", "provider.set", "token.backup", "token.destroy", "token.force-init");
+                .containsExactly(
+                        "break-glass.rotate", "provider.set", "token.backup", "token.destroy", "token.force-init");
     }
 
     @Test
@@ -390,7 +403,9 @@ class OperatorSettingsTest {
     @Test
     void sendsAStoredSecretOnlyToWhereItWentBefore() throws IOException {
         done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
- done(node.post(BREAK_GLASS, PROVIDER_SET,
+        done(node.post(
+                BREAK_GLASS,
+                PROVIDER_SET,
                 Map.of(
                         "provider",
                         "sso",

@@ -90,7 +90,12 @@ class TokenResourcesTest {
     }
 
     private RouteResult<?> soPin(String current, String next) {
-        return call("PUT", "/api/v1/slots/{slot}/so-pin", new SlotResource.SoPinRequest(pin(current), pin(next)), "slot", "0");
+        return call(
+                "PUT",
+                "/api/v1/slots/{slot}/so-pin",
+                new SlotResource.SoPinRequest(pin(current), pin(next)),
+                "slot",
+                "0");
     }
 
     @Test

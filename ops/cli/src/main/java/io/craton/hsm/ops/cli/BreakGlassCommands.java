@@ -40,7 +40,9 @@ final class BreakGlassCommands {
         }
     }
 
-    @Command(name = "disable", footer = {"", "Example: craton-admin operator break-glass disable"})
+    @Command(
+            name = "disable",
+            footer = {"", "Example: craton-admin operator break-glass disable"})
     static final class Disable extends OperationCommand {
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -51,7 +53,9 @@ final class BreakGlassCommands {
 
         @Override
         public Integer call() throws CliException {
-            confirmation.require(() -> "The break-glass password stops working. Only two security officers together can create a new one.");
+            confirmation.require(
+                    () ->
+                            "The break-glass password stops working. Only two security officers together can create a new one.");
             JsonNode disabled = request();
             return done(disabled, disabled.path("words").asText());
         }

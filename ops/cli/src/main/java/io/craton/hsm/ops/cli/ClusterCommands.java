@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.cli;
 
-import picocli.CommandLine.Mixin;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -74,16 +74,17 @@ final class ClusterCommands {
     @Command(name = "upgrade")
     static final class Upgrade extends OperationCommand {
         @Mixin
- private Confirmation confirmation = new Confirmation();
+        private Confirmation confirmation = new Confirmation();
 
- Upgrade() {
- super(AdminOperation.CLUSTER_UPGRADE);
+        Upgrade() {
+            super(AdminOperation.CLUSTER_UPGRADE);
         }
 
         @Override
         public Integer call() throws CliException {
-            confirmation.require(() -> "This cannot be undone: afterwards, nodes cannot go back to the previous version.");
- progress("Checking the feature level of each node...");
+            confirmation.require(
+                    () -> "This cannot be undone: afterwards, nodes cannot go back to the previous version.");
+            progress("Checking the feature level of each node...");
             JsonNode upgraded = request();
             return done(
                     upgraded,

@@ -84,7 +84,7 @@ final class KeyProtectionCommands {
             description = {
                 "Change how the nodes protect their cluster key files. The cluster keeps serving.",
                 "Once the key is protected, another operator must approve each change.",
-"A TPM or a PKCS#11 module also needs a passphrase or shares, for recovery when the device is lost."
+                "A TPM or a PKCS#11 module also needs a passphrase or shares, for recovery when the device is lost."
             },
             footer = {
                 "",

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             OperatorCommands.Providers.class,
             ProviderCommands.class,
             OperatorCertificateCommands.class,
- BreakGlassCommands.class,
+            BreakGlassCommands.class,
             OperatorCommands.Test.class
         })
 final class OperatorCommands {

@@ -17,17 +17,14 @@ final class PinCommands {
     private PinCommands() {}
 
     /** Base class of the commands that set a PIN with the SO PIN. */
- private abstract static class SetPin extends OperationCommand {
+    private abstract static class SetPin extends OperationCommand {
         @Mixin
         private TokenOption token = new TokenOption();
 
         @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
         private @Nullable String soPinFile;
 
-        @Option(
-                names = "--new-pin-file",
-                paramLabel = "FILE",
-                description = "Read the new PIN" + SecretSource.HELP)
+        @Option(names = "--new-pin-file", paramLabel = "FILE", description = "Read the new PIN" + SecretSource.HELP)
         private @Nullable String newPinFile;
 
         SetPin(AdminOperation operation) {
@@ -62,7 +59,9 @@ final class PinCommands {
         }
     }
 
-    @Command(name = "change-so", footer = {"", "Example: craton-admin pin change-so --token payments"})
+    @Command(
+            name = "change-so",
+            footer = {"", "Example: craton-admin pin change-so --token payments"})
     static final class ChangeSo extends SetPin {
         ChangeSo() {
             super(AdminOperation.PIN_CHANGE_SO);

@@ -249,7 +249,7 @@ final class TokenCommands {
             aliases = "blank",
             description = {
                 "Delete a token with all its keys, and remove its slot from the grants of applications. No PIN is required,"
- + " but another operator must approve it.",
+                        + " but another operator must approve it.",
                 "",
                 "Example: craton-admin token delete --token payments"
             })

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.cli;
 
-import io.craton.hsm.ops.program.ExitCode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.core.secret.PasswordVerifier;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Console;
 import io.craton.hsm.ops.config.NodeConfiguration.Health;
@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
 final class AdminSection {
     private static final String BREAK_GLASS = "break-glass-verifier";
 
- private AdminSection() {}
+    private AdminSection() {}
 
     /** Returns empty if the API is disabled. The section is validated in either case. */
     static Optional<Admin> read(Section section, Tls tls) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.config;
 
-import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.actors.MinorityPolicy;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
@@ -10,6 +9,7 @@ import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.gateway.Application;
 import io.craton.hsm.gateway.ApplicationLimits;
@@ -213,7 +213,11 @@ public record NodeConfiguration(
      * @param roles the roles of each group
      * @param breakGlass the first password of the break-glass account
      */
- public record Operators(Path authorities, List<Path> revocationLists, Map<String, Set<Role>> roles, Optional<PasswordVerifier> breakGlass) {
+    public record Operators(
+            Path authorities,
+            List<Path> revocationLists,
+            Map<String, Set<Role>> roles,
+            Optional<PasswordVerifier> breakGlass) {
         public Operators {
             revocationLists = List.copyOf(revocationLists);
             roles = Map.copyOf(roles);

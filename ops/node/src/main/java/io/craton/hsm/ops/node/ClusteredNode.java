@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import java.time.Clock;
-import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -12,6 +10,7 @@ import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.actors.usage.KeyUseCollector;
+import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -43,7 +42,6 @@ import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.monitor.AlertMonitor;
-
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;
@@ -54,6 +52,7 @@ import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -287,7 +286,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
     /** The first node to get here creates the account for the whole cluster, if its configuration has a verifier. */
     private void ensureBreakGlass(ServingParts parts) {
         try {
-            if (configuration.admin()
+            if (configuration
+                    .admin()
                     .flatMap(admin -> admin.operators().breakGlass())
                     .filter(new OperatorRegister(parts.operators(), Clock.systemUTC())::createBreakGlass)
                     .isPresent()) {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient.Version;
 import java.nio.file.Files;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -109,8 +108,10 @@ class AdminApiIT {
     @Order(2)
     void signsInByPasswordOnOneNodeForAllAndOutAgain() {
         String password = cluster.breakGlassPassword();
-        
-        assertThat(cluster.nodes()).allSatisfy(node -> assertThat(cluster.home().resolve(node).resolve("data")).isDirectoryNotContaining("glob:**break-glass*"));
+
+        assertThat(cluster.nodes())
+                .allSatisfy(node -> assertThat(cluster.home().resolve(node).resolve("data"))
+                        .isDirectoryNotContaining("glob:**break-glass*"));
         try (ApiClient first = ApiClient.anonymous(cluster.home(), "n1");
                 ApiClient second = ApiClient.anonymous(cluster.home(), "n2");
                 ApiClient third = ApiClient.anonymous(cluster.home(), "n3")) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cluster;
 
-import java.util.concurrent.Callable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -31,7 +31,7 @@ record AdminProgram(Path settings) {
 
     private static final Pattern REQUEST = Pattern.compile("Request (\\p{XDigit}+):");
 
-/** A command's exit code, standard output and standard error. */
+    /** A command's exit code, standard output and standard error. */
     record Ended(int exitCode, String out, String err) {}
 
     /** The demo operator, configured with all nodes of a cluster, n1 first. */
@@ -103,7 +103,8 @@ record AdminProgram(Path settings) {
 
     /** Approves the request that {@code message} names, as a second security officer. */
     Ended approve(TestCluster cluster, String message) {
-        String request = REQUEST.matcher(message).results().findFirst().orElseThrow().group(1);
+        String request =
+                REQUEST.matcher(message).results().findFirst().orElseThrow().group(1);
         Path files = cluster.secondOfficer();
         return run("approval approve " + request + " --certificate " + files + ".pem --private-key " + files + ".key");
     }

@@ -104,7 +104,7 @@ class CommandLineIT {
             } else if (command.matches("(audit search|key usage) .*")) {
                 admin.doneWhenAvailable(filled(command));
             } else if (command.matches("operator (allow-enrolment|reset-second-factor) .*")) {
- ends(ExitCode.APPROVAL_PENDING, command);
+                ends(ExitCode.APPROVAL_PENDING, command);
             } else {
                 admin.done(filled(command));
             }

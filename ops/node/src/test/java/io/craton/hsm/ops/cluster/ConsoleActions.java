@@ -26,7 +26,7 @@ final class ConsoleActions {
             entry("/slots/*/force-init", AdminOperation.TOKEN_FORCE_INIT),
             entry("/slots/*/blank", AdminOperation.TOKEN_DESTROY),
             entry("/slots/*/user-pin", AdminOperation.PIN_RESET),
- entry("/slots/*/so-pin", AdminOperation.PIN_CHANGE_SO),
+            entry("/slots/*/so-pin", AdminOperation.PIN_CHANGE_SO),
             entry("/slots/*/pin-policy", AdminOperation.PIN_SET_POLICY),
             entry("/slots/*/unlock", AdminOperation.PIN_UNLOCK),
             entry("/slots/*/applications/*/evict", AdminOperation.APPLICATION_EVICT),

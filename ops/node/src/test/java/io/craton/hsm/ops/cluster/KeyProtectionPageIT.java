@@ -22,12 +22,13 @@ class KeyProtectionPageIT {
         try (TestCluster cluster = TestCluster.up(1)) {
             ProtectedClusterIT.awaitLevel(AdminProgram.demo(cluster, directory));
 
-            String output = DocumentedPage.shell("exec 2>&1\n" + DocumentedPage.approving(cluster) + script, cluster, directory);
+            String output = DocumentedPage.shell(
+                    "exec 2>&1\n" + DocumentedPage.approving(cluster) + script, cluster, directory);
 
             assertThat(output)
                     .contains(
                             "Protection: passphrase",
-"Store the cluster key in plain text on every node. Waiting for 1 more approval",
+                            "Store the cluster key in plain text on every node. Waiting for 1 more approval",
                             "n1 sealed",
                             "1 of 2 required shares",
                             "Unsealed: n1",

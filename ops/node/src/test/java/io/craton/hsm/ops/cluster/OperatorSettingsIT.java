@@ -217,9 +217,21 @@ class OperatorSettingsIT {
     }
 
     private static Map<String, String> directoryFields(String secret) throws IOException {
-        return Map.of("provider", "corp", "servers", "127.0.0.1:" + slapd.tlsPort(), "accountDn", "cn=hsm,dc=example,dc=com",
-                "peopleBase", "ou=people,dc=example,dc=com", "groupsBase", "ou=groups,dc=example,dc=com",
-                "authorities", Files.readString(authorities), "secret", secret);
+        return Map.of(
+                "provider",
+                "corp",
+                "servers",
+                "127.0.0.1:" + slapd.tlsPort(),
+                "accountDn",
+                "cn=hsm,dc=example,dc=com",
+                "peopleBase",
+                "ou=people,dc=example,dc=com",
+                "groupsBase",
+                "ou=groups,dc=example,dc=com",
+                "authorities",
+                Files.readString(authorities),
+                "secret",
+                secret);
     }
 
     private static void approveWhatIsShown(Page page) {

@@ -154,7 +154,8 @@ class ProtectedClusterIT {
 
         // n3 misses a switch, and is unsealed with the new secret.
         cluster.craton("kill", "n3");
-        assertThat(admin.runApproved(cluster, withShares() + " --wait 12").out()).containsPattern("n3 +passphrase +no +switch pending");
+        assertThat(admin.runApproved(cluster, withShares() + " --wait 12").out())
+                .containsPattern("n3 +passphrase +no +switch pending");
         cluster.craton("start", "n3");
         on("n1", "unseal --file " + share(1));
         assertThat(on("n2", "unseal --file " + share(2)).out()).contains("Unsealed: n3");

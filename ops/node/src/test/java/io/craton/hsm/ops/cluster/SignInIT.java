@@ -310,8 +310,12 @@ class SignInIT {
     private static void officer(String act, String provider, String name) {
         // The break-glass account needs no approval for this.
         try (ApiClient anybody = ApiClient.anonymous(cluster.home(), "n1")) {
-        Reply done = anybody.post("/api/v1/operators/" + act, "{\"provider\":\"" + provider + "\",\"name\":\"" + name + "\"}", "Authorization", "Bearer " + cluster.signIn("n1"));
-        assertThat(done.at("/changed").asBoolean()).as(done.body()).isTrue();
+            Reply done = anybody.post(
+                    "/api/v1/operators/" + act,
+                    "{\"provider\":\"" + provider + "\",\"name\":\"" + name + "\"}",
+                    "Authorization",
+                    "Bearer " + cluster.signIn("n1"));
+            assertThat(done.at("/changed").asBoolean()).as(done.body()).isTrue();
         }
     }
 

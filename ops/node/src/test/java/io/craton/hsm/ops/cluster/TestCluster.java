@@ -371,7 +371,10 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits for the account, which a node creates when it first serves. */
     Path breakGlassFile() {
-        Awaitility.await().until(() -> nodes().stream().anyMatch(node -> read(home.resolve(node).resolve("log/node.log")).contains("created the break-glass account")));
+        Awaitility.await()
+                .until(() -> nodes().stream()
+                        .anyMatch(node -> read(home.resolve(node).resolve("log/node.log"))
+                                .contains("created the break-glass account")));
         return home.resolve("operators/break-glass.password");
     }
 

@@ -79,7 +79,7 @@ class TokensAndCertificatesIT {
         assertThat(token.path("objects").asInt()).isZero();
         assertThat(token.path("minPinLength").asInt()).isEqualTo(12);
         ends(5, "token delete --yes --token payroll");
- approve("Delete token \"payroll\"");
+        approve("Delete token \"payroll\"");
         ends(1, "token show --token payroll");
     }
 

@@ -55,7 +55,8 @@ public final class NewCluster {
             createFirstOperators(cluster);
             Path key = NodeFile.CLUSTER_KEY.in(installation.configuration());
             byte[] clusterKey = Files.exists(key) ? SafeFiles.readUntrusted(key) : random(KEY_BYTES);
-            NodeConf conf = NodeConf.installed(name, List.of(node.member()), node, installation).withBreakGlass(new Operators(cluster).createBreakGlassPassword());
+            NodeConf conf = NodeConf.installed(name, List.of(node.member()), node, installation)
+                    .withBreakGlass(new Operators(cluster).createBreakGlassPassword());
             installation.install(adjustment.apply(files(cluster, node, conf, clusterKey)), true);
         }
     }
@@ -69,10 +70,11 @@ public final class NewCluster {
             createAuthorities(cluster, cluster.listEnd());
             createFirstOperators(cluster);
             byte[] key = random(KEY_BYTES);
- String breakGlass = new Operators(cluster).createBreakGlassPassword();
+            String breakGlass = new Operators(cluster).createBreakGlassPassword();
             List<Member> members = nodes.stream().map(Node::member).toList();
             for (Node node : nodes) {
-                NodeConf conf = NodeConf.installed(name, members, node, Installation.system(null)).withBreakGlass(breakGlass);
+                NodeConf conf = NodeConf.installed(name, members, node, Installation.system(null))
+                        .withBreakGlass(breakGlass);
                 cluster.store(node.name(), files(cluster, node, conf, key));
             }
         });
@@ -91,7 +93,7 @@ public final class NewCluster {
             operators.issue(new Subject("auditor", List.of("auditors")), Lifetimes.DEMO);
             // No password, because the key file next to it has none either.
             operators.exportPkcs12("demo", new char[0]);
- String breakGlass = operators.createBreakGlassPassword();
+            String breakGlass = operators.createBreakGlassPassword();
             SafeFiles.write(home.directory().resolve("cluster.key"), random(KEY_BYTES), Access.PRIVATE);
             int first = LocalPorts.freeBlock(List.of());
             List<Node> nodes = IntStream.range(0, size)
@@ -103,7 +105,8 @@ public final class NewCluster {
                 SafeFiles.directory(home.nodeDirectory(node.name()), Access.PRIVATE);
                 SafeFiles.directory(data, Access.PRIVATE);
                 FoundingMarker.write(data, Access.PRIVATE);
-                NewNodes.inPlace(cluster, node, NodeConf.demo(name, members, node).withBreakGlass(breakGlass), Lifetimes.DEMO);
+                NewNodes.inPlace(
+                        cluster, node, NodeConf.demo(name, members, node).withBreakGlass(breakGlass), Lifetimes.DEMO);
             }
         });
     }

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.setup.cluster;
 
 import io.craton.hsm.core.secret.BreakGlassPassword;
-import java.security.SecureRandom;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

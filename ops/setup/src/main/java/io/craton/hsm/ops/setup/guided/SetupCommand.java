@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.setup.guided;
 
-import io.craton.hsm.ops.setup.cluster.Operators;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.token.TokenLimits;
@@ -10,6 +9,7 @@ import io.craton.hsm.ops.setup.cluster.Member;
 import io.craton.hsm.ops.setup.cluster.NewCluster;
 import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.craton.hsm.ops.setup.cluster.Operators;
 import io.craton.hsm.ops.setup.cluster.Ports;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.DirectoryLock;
@@ -140,7 +140,7 @@ public final class SetupCommand extends GuidedCommand {
         NodeConf conf = installation.conf().orElseThrow();
         print(Summary.ofSetup(installation, conf, token));
         SafeFiles.delete(Operators.breakGlassFile(installation));
- SafeFiles.delete(unfinished(installation));
+        SafeFiles.delete(unfinished(installation));
         invite(installation, conf.self());
     }
 

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.setup.guided;
 
-import io.craton.hsm.ops.setup.cluster.Operators;
-import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Lifetimes;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
+import io.craton.hsm.ops.setup.cluster.Operators;
+import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.pki.Purpose;
 import java.nio.file.Files;
 import java.nio.file.Path;
