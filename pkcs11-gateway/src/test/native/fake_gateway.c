@@ -453,7 +453,7 @@ static CK_RV answer_objects(struct exchange *x) {
         ch_put_u64(&x->body, 1000 + x->sequence); /* the same for the same request, on every node */
         ch_put_u16(&x->body, 0);
     } else if (x->type == CH_TYPE_UNWRAP_KEY) {
-        struct ch_unwrap_key_reply reply = {1000 + x->sequence, CKK_AES, CKF_ENCRYPT, 32};
+        struct ch_unwrap_key_reply reply = {1001 + 2 * x->sequence, CKK_AES, CKF_ENCRYPT, 32};
         ch_put_unwrap_key_reply(&x->body, &reply);
     } else if (x->type == CH_TYPE_GENERATE_KEY_PAIR) {
         struct ch_generate_key_pair_reply reply = {1000 + x->sequence, EC_KEY};

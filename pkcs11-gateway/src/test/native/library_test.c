@@ -178,6 +178,7 @@ static FILE *new_configuration(void) {
     setenv("CRATON_HSM_CONFIG", path, 1);
     FILE *file = fopen(path, "we");
     fputs(PATIENT, file);
+    fputs("key_cache_ms = 600000\n", file); /* so that the number of requests does not depend on time */
     return file;
 }
 

@@ -184,7 +184,7 @@ static void refuses_null_pointers(void) {
     CHECK_RV(p11->C_GetInterfaceList(NULL, NULL), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_GetInterface(NULL, NULL, NULL, 0), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_WrapKey(s, NULL, 1, 1, NULL, NULL), CKR_ARGUMENTS_BAD);
-    CHECK_RV(p11->C_GetFunctionStatus(s), CKR_FUNCTION_NOT_PARALLEL);
+    CHECK_RV(p11->C_GetFunctionStatus(CK_INVALID_HANDLE), CKR_FUNCTION_NOT_PARALLEL);
     CHECK_RV(p11->C_CancelFunction(s), CKR_FUNCTION_NOT_PARALLEL);
     OK(p11->C_SeedRandom(s, (CK_BYTE *)"x", 1));
     CHECK_RV(p11->C_GetSessionInfo(s + 256, &(CK_SESSION_INFO){0}), CKR_SESSION_HANDLE_INVALID);

@@ -31,6 +31,26 @@ static void takes_one_round_trip_for_a_signature(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void forgets_the_facts_of_session_keys_when_a_session_is_closed(void) {
+    start_node(0, NULL);
+    CK_SESSION_HANDLE s = begin(1, NULL), other = open_session();
+    CK_MECHANISM unwrap = {CKM_AES_KEY_WRAP, NULL, 0}, cbc = {CKM_AES_CBC_PAD, iv, sizeof iv};
+    CK_OBJECT_HANDLE key;
+    OK(p11->C_UnwrapKey(other, &unwrap, AES_KEY, data, 40, NULL, 0, &key));
+    OK(p11->C_CloseSession(other));
+    CHECK_RV(p11->C_EncryptInit(s, &cbc, key), CKR_KEY_HANDLE_INVALID);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void asks_for_the_facts_again_when_the_last_reply_is_too_old(void) {
+    start_node(0, NULL);
+    CK_SESSION_HANDLE s = begin(1, "key_cache_ms = 0");
+    OK(sign(s));
+    OK(sign(s));
+    CHECK(seen(0, CH_TYPE_KEY_FACTS) == 2);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void knows_the_facts_of_an_unwrapped_key(void) {
     start_node(0, NULL);
     CK_SESSION_HANDLE s = begin(1, NULL);
@@ -123,7 +143,10 @@ static void keeps_one_shot_and_parts_apart(void) {
     OK(p11->C_DigestUpdate(s, data, 0));
     OK(p11->C_DigestUpdate(s, data, 1));
     size = sizeof out;
-    CHECK_RV(p11->C_Digest(s, data, 5, out, &size), CKR_OPERATION_ACTIVE); /* the operation stays active */
+    CHECK_RV(p11->C_Digest(s, data, 5, out, &size), CKR_OPERATION_ACTIVE);
+    CHECK_RV(p11->C_DigestFinal(s, out, &size), CKR_OPERATION_NOT_INITIALIZED);
+    OK(p11->C_DigestInit(s, &sha));
+    OK(p11->C_DigestUpdate(s, data, 1));
     size = 1;
     CHECK_RV(p11->C_DigestFinal(s, out, &size), CKR_BUFFER_TOO_SMALL);
     OK(p11->C_DigestFinal(s, out, &size));
@@ -131,6 +154,8 @@ static void keeps_one_shot_and_parts_apart(void) {
     size = sizeof out;
     OK(p11->C_EncryptUpdate(s, data, 32, out, &size));
     CHECK_RV(p11->C_Encrypt(s, data, 32, out, &size), CKR_OPERATION_ACTIVE);
+    CHECK_RV(p11->C_EncryptFinal(s, out, &size), CKR_OPERATION_NOT_INITIALIZED);
+    OK(p11->C_EncryptInit(s, &cbc, AES_KEY));
     CHECK_RV(p11->C_EncryptFinal(s, NULL, NULL), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_EncryptFinal(s, out, &size), CKR_OPERATION_NOT_INITIALIZED);
     OK(p11->C_EncryptInit(s, &cbc, AES_KEY));
@@ -392,6 +417,8 @@ static void spends_a_pin_on_one_message(void) {
 
 const struct test operation_tests[] = {
     {"takes_one_round_trip_for_a_signature", takes_one_round_trip_for_a_signature},
+    {"forgets_the_facts_of_session_keys_when_a_session_is_closed", forgets_the_facts_of_session_keys_when_a_session_is_closed},
+    {"asks_for_the_facts_again_when_the_last_reply_is_too_old", asks_for_the_facts_again_when_the_last_reply_is_too_old},
     {"knows_the_facts_of_an_unwrapped_key", knows_the_facts_of_an_unwrapped_key},
     {"validates_when_an_operation_begins", validates_when_an_operation_begins},
     {"does_not_drop_the_parameters_of_a_newer_mechanism", does_not_drop_the_parameters_of_a_newer_mechanism},

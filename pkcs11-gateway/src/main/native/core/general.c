@@ -90,10 +90,15 @@ CK_RV C_WaitForSlotEvent(CK_FLAGS flags, CK_SLOT_ID *slot, void *reserved) {
     return rv;
 }
 
+/* The two legacy functions do not look at their session (PKCS#11 3.2, section 5.20). */
 static CK_RV not_parallel(CK_SESSION_HANDLE handle) {
-    struct ch_session *session;
-    CK_RV rv = ch_session_find(handle, &session);
-    return rv != CKR_OK ? rv : ch_session_leave(session, CKR_FUNCTION_NOT_PARALLEL);
+    (void)handle;
+    struct ch_library *library = ch_enter();
+    if (library == NULL) {
+        return CKR_CRYPTOKI_NOT_INITIALIZED;
+    }
+    ch_leave(library);
+    return CKR_FUNCTION_NOT_PARALLEL;
 }
 
 CK_RV C_GetFunctionStatus(CK_SESSION_HANDLE handle) {

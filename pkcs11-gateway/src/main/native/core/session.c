@@ -98,6 +98,7 @@ static void forget(struct ch_session *session) {
     }
     session->closed = true;
     (void)pthread_mutex_unlock(lock_of(sessions, session->name));
+    (void)atomic_fetch_add(&session->library->slots.closed_sessions[session->slot], 1);
     ch_parking_lost(session);
 }
 

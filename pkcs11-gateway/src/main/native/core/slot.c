@@ -19,9 +19,17 @@ void ch_slots_free(struct ch_slots *slots) {
     (void)pthread_mutex_destroy(&slots->lock);
 }
 
+/* Every reply comes here, and most change nothing. Without a write, threads do not compete for the cache line. */
+static void update(atomic_ullong *shared, uint64_t value) {
+    if (atomic_load_explicit(shared, memory_order_relaxed) != value) {
+        atomic_store(shared, value);
+    }
+}
+
 void ch_slot_stamped(struct ch_slots *slots, uint32_t slot, uint64_t stamp) {
-    if (slot < CH_MAX_SLOTS && atomic_load_explicit(&slots->stamps[slot], memory_order_relaxed) != stamp) {
-        atomic_store(&slots->stamps[slot], stamp);
+    if (slot < CH_MAX_SLOTS) {
+        update(&slots->stamps[slot], stamp);
+        update(&slots->stamped[slot], ch_now());
     }
 }
 

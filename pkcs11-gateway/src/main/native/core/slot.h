@@ -21,8 +21,10 @@ struct ch_mechanism_table {
 struct ch_slots {
     /* The version stamp in the last reply about each token. Data cached under another stamp is not used. */
     atomic_ullong stamps[CH_MAX_SLOTS];
+    atomic_ullong stamped[CH_MAX_SLOTS]; /* ch_now() of that reply */
     /* Counts this process's own changes to its view of each token. Separate from stamps, which replies overwrite. */
     atomic_uint epochs[CH_MAX_SLOTS];
+    atomic_uint closed_sessions[CH_MAX_SLOTS];
     pthread_mutex_t lock; /* guards the fields below; never held during a call */
     struct ch_mechanism_table tables[CH_MAX_SLOTS];
     CK_SLOT_ID known[CH_MAX_SLOTS]; /* slots of the last list */

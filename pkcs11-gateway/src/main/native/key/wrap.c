@@ -72,7 +72,7 @@ CK_RV C_WrapKey(CK_SESSION_HANDLE handle, CK_MECHANISM *mechanism, CK_OBJECT_HAN
 CK_RV ch_send_unwrap(struct ch_session *session, const struct ch_unwrap_key_request *request, CK_OBJECT_HANDLE *key) {
     struct ch_call call;
     struct ch_unwrap_key_reply reply;
-    uint32_t epoch = ch_facts_epoch(session);
+    struct ch_facts_epoch epoch = ch_facts_epoch(session);
     ch_call_begin(&call, session->library, CH_TYPE_UNWRAP_KEY);
     ch_put_unwrap_key_request(&call.out, request);
     CK_RV rv = ch_call_send(&call, CH_LONG, session->slot);
@@ -128,7 +128,7 @@ CK_RV C_UnwrapKey(CK_SESSION_HANDLE handle, CK_MECHANISM *mechanism, CK_OBJECT_H
 static CK_RV derive(struct ch_session *session, const struct ch_derive_key_request *request, CK_OBJECT_HANDLE *key) {
     struct ch_call call;
     struct ch_derive_key_reply reply;
-    uint32_t epoch = ch_facts_epoch(session);
+    struct ch_facts_epoch epoch = ch_facts_epoch(session);
     ch_call_begin(&call, session->library, CH_TYPE_DERIVE_KEY);
     ch_put_derive_key_request(&call.out, request);
     CK_RV rv = ch_call_send(&call, CH_ORDINARY, session->slot);

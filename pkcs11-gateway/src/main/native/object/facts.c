@@ -18,14 +18,26 @@ static unsigned index_of(uint64_t object) {
     return (unsigned)((object * 0x9E3779B97F4A7C15ULL) >> 32) % CH_FACTS;
 }
 
-static bool lookup(struct ch_library *library, uint32_t slot, uint64_t object, struct ch_key_facts_reply *facts) {
+/* The low bit of a handle marks a session object. */
+static bool is_current(const struct ch_facts *entry, struct ch_facts_epoch epoch) {
+    return entry->epoch.changes == epoch.changes
+        && ((entry->object & 1) == 0 || entry->epoch.closed_sessions == epoch.closed_sessions);
+}
+
+static bool lookup(const struct ch_session *session, uint64_t object, struct ch_key_facts_reply *facts) {
+    struct ch_library *library = session->library;
+    uint32_t slot = session->slot;
+    /* Only a reply tells of changes by other processes. */
+    if (atomic_load(&library->slots.stamped[slot]) + library->config.key_cache_ms <= ch_now()) {
+        return false;
+    }
     struct ch_facts_cache *cache = &library->facts;
     unsigned at = index_of(object);
     uint64_t stamp = atomic_load(&library->slots.stamps[slot]);
-    uint32_t epoch = atomic_load(&library->slots.epochs[slot]);
+    struct ch_facts_epoch epoch = ch_facts_epoch(session);
     (void)pthread_mutex_lock(&cache->locks[at % CH_FACTS_LOCKS]);
     const struct ch_facts *entry = &cache->entries[at];
-    bool found = entry->object == object && entry->slot == slot && entry->stamp == stamp && entry->epoch == epoch;
+    bool found = entry->object == object && entry->slot == slot && entry->stamp == stamp && is_current(entry, epoch);
     if (found) {
         *facts = entry->facts;
     }
@@ -33,7 +45,7 @@ static bool lookup(struct ch_library *library, uint32_t slot, uint64_t object, s
     return found;
 }
 
-static void store(struct ch_library *library, uint32_t epoch, uint32_t slot, uint64_t object, const struct ch_key_facts_reply *facts) {
+static void store(struct ch_library *library, struct ch_facts_epoch epoch, uint32_t slot, uint64_t object, const struct ch_key_facts_reply *facts) {
     struct ch_facts_cache *cache = &library->facts;
     unsigned at = index_of(object);
     uint64_t stamp = atomic_load(&library->slots.stamps[slot]);
@@ -55,11 +67,15 @@ void ch_facts_forget(struct ch_facts_cache *cache, CK_OBJECT_HANDLE object) {
     (void)pthread_mutex_unlock(&cache->locks[at % CH_FACTS_LOCKS]);
 }
 
-uint32_t ch_facts_epoch(const struct ch_session *session) {
-    return atomic_load(&session->library->slots.epochs[session->slot]);
+struct ch_facts_epoch ch_facts_epoch(const struct ch_session *session) {
+    const struct ch_slots *slots = &session->library->slots;
+    return (struct ch_facts_epoch){
+        .changes = atomic_load(&slots->epochs[session->slot]),
+        .closed_sessions = atomic_load(&slots->closed_sessions[session->slot]),
+    };
 }
 
-void ch_facts_of_new_key(struct ch_session *session, uint32_t epoch, CK_OBJECT_HANDLE key, uint64_t key_type, uint64_t usage, uint64_t size_bytes) {
+void ch_facts_of_new_key(struct ch_session *session, struct ch_facts_epoch epoch, CK_OBJECT_HANDLE key, uint64_t key_type, uint64_t usage, uint64_t size_bytes) {
     if (usage == 0 || size_bytes > CH_MAX_ATTRIBUTE_BYTES) {
         return;
     }
@@ -77,10 +93,10 @@ CK_RV ch_facts_of_key(struct ch_session *session, CK_OBJECT_HANDLE key, struct c
     if (key == CK_INVALID_HANDLE) {
         return CKR_KEY_HANDLE_INVALID;
     }
-    if (lookup(library, session->slot, key, facts)) {
+    if (lookup(session, key, facts)) {
         return CKR_OK;
     }
-    uint32_t epoch = ch_facts_epoch(session);
+    struct ch_facts_epoch epoch = ch_facts_epoch(session);
     struct ch_call call;
     struct ch_key_facts_request request = {.session = session->handle, .object = key};
     ch_call_begin(&call, library, CH_TYPE_KEY_FACTS);

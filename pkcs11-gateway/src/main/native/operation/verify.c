@@ -38,7 +38,7 @@ CK_RV ch_operation_verify(struct ch_session *session, struct ch_operation *opera
         return CKR_OPERATION_NOT_INITIALIZED;
     }
     if (operation->stage == CH_PARTS) {
-        return CKR_OPERATION_ACTIVE; /* the multi-part operation stays active */
+        return ch_operation_conclude(session, operation, CKR_OPERATION_ACTIVE);
     }
     CK_RV rv = ch_check_input(operation, data, size);
     if (rv == CKR_OK) {

@@ -121,6 +121,12 @@ static const char *set(struct ch_config *config, const char *key, const char *va
         config->spin_limit_us = (uint32_t)microseconds;
         return problem;
     }
+    if (strcmp(key, "key_cache_ms") == 0) {
+        unsigned long duration = 0;
+        const char *problem = number(value, 0, 600000, &duration);
+        config->key_cache_ms = (uint32_t)duration;
+        return problem;
+    }
     if (strcmp(key, "replay_limit_bytes") == 0) {
         unsigned long bytes = 0;
         const char *problem = number(value, 0, 64UL << 20, &bytes);
@@ -228,6 +234,7 @@ void ch_config_load(struct ch_config *config, const struct ch_config *parent) {
     config->call_timeout_ms = 10000;
     config->attempt_timeout_ms = 2500;
     config->spin_limit_us = 100;
+    config->key_cache_ms = 2;
     config->replay_limit_bytes = 1U << 20;
     char own[PATH_MAX];
     const char *path = find_file(own);

@@ -24,6 +24,7 @@ struct ch_config {
     uint32_t call_timeout_ms;    /* over all attempts of a call */
     uint32_t attempt_timeout_ms; /* per node, before another is tried */
     uint32_t spin_limit_us;      /* how long a thread may poll for a reply before it sleeps */
+    uint32_t key_cache_ms;       /* how long after a reply about a token the facts of its keys are trusted */
     size_t replay_limit_bytes;
     enum ch_log_target log;
     char log_file[CH_FILE_BYTES];

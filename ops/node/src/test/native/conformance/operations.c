@@ -63,11 +63,14 @@ void test_ciphers(void) {
     OK(C_EncryptInit, s, &cbc, keys.aes);
     IS(CKR_DATA_LEN_RANGE, C_EncryptUpdate, s, text, ~0UL, out, &size);
     OK(C_EncryptInit, s, &cbc, keys.aes);
+    length = sizeof out;
+    OK(C_EncryptUpdate, s, text, 32, out, &length);
+    IS(CKR_OPERATION_ACTIVE, C_Encrypt, s, text, 32, out, &length);
+    OK(C_EncryptInit, s, &cbc, keys.aes);
     length = 3;
     IS(CKR_BUFFER_TOO_SMALL, C_EncryptUpdate, s, text, 32, out, &length);
     OK(C_EncryptUpdate, s, text, 32, out, &length);
     rest = 1;
-    IS(CKR_OPERATION_ACTIVE, C_Encrypt, s, text, 32, out, &rest);
     IS(CKR_BUFFER_TOO_SMALL, C_EncryptFinal, s, out + length, &rest);
     OK(C_EncryptFinal, s, out + length, &rest);
     HOLDS(length + rest == size && memcmp(out, sealed, size) == 0);
@@ -94,11 +97,13 @@ void test_ciphers(void) {
     OK(C_DecryptInit, s, &cbc, keys.aes);
     IS(CKR_ENCRYPTED_DATA_LEN_RANGE, C_DecryptUpdate, s, sealed, ~0UL, out, &length);
     OK(C_DecryptInit, s, &cbc, keys.aes);
+    length = sizeof out;
+    OK(C_DecryptUpdate, s, sealed, size, out, &length);
+    IS(CKR_OPERATION_ACTIVE, C_Decrypt, s, sealed, size, out, &length);
+    OK(C_DecryptInit, s, &cbc, keys.aes);
     length = 1;
     IS(CKR_BUFFER_TOO_SMALL, C_DecryptUpdate, s, sealed, size, out, &length);
     OK(C_DecryptUpdate, s, sealed, size, out, &length);
-    rest = 0;
-    IS(CKR_OPERATION_ACTIVE, C_Decrypt, s, sealed, size, out, &rest);
     rest = sizeof out - length;
     OK(C_DecryptFinal, s, out + length, &rest);
     HOLDS(length + rest == 32 && memcmp(out, text, 32) == 0);
@@ -153,6 +158,8 @@ static void signs(CK_SESSION_HANDLE s) {
     OK(C_SignInit, s, &digest_too, keys.rsa_private);
     OK(C_SignUpdate, s, text, 32);
     IS(CKR_OPERATION_ACTIVE, C_Sign, s, text, 32, out, &size);
+    OK(C_SignInit, s, &digest_too, keys.rsa_private);
+    OK(C_SignUpdate, s, text, 32);
     size = 1;
     IS(CKR_BUFFER_TOO_SMALL, C_SignFinal, s, out, &size);
     OK(C_SignFinal, s, out, &size);
@@ -184,6 +191,8 @@ static void verifies(CK_SESSION_HANDLE s) {
     OK(C_VerifyInit, s, &hmac, keys.secret);
     OK(C_VerifyUpdate, s, text, 30);
     IS(CKR_OPERATION_ACTIVE, C_Verify, s, text, 32, out, size);
+    OK(C_VerifyInit, s, &hmac, keys.secret);
+    OK(C_VerifyUpdate, s, text, 30);
     OK(C_VerifyUpdate, s, text + 30, 2);
     OK(C_VerifyFinal, s, out, size);
     OK(C_VerifyInit, s, &hmac, keys.secret);
@@ -218,6 +227,8 @@ static void verifies_what_comes_first(CK_SESSION_HANDLE s) {
     OK(C_VerifySignatureInit, s, &hmac, keys.secret, out, size);
     OK(C_VerifySignatureUpdate, s, text, 32);
     IS(CKR_OPERATION_ACTIVE, C_VerifySignature, s, text, 32);
+    OK(C_VerifySignatureInit, s, &hmac, keys.secret, out, size);
+    OK(C_VerifySignatureUpdate, s, text, 32);
     OK(C_VerifySignatureFinal, s);
     OK(C_VerifySignatureInit, s, &hmac, keys.secret, out, size);
     IS(CKR_SIGNATURE_INVALID, C_VerifySignatureFinal, s);
@@ -297,9 +308,11 @@ void test_digests(void) {
     OK(C_DigestInit, s, &sha);
     IS(CKR_KEY_SIZE_RANGE, C_DigestKey, s, import(s, 5, CK_TRUE)); /* the value could be brute-forced from its digest */
     OK(C_DigestInit, s, &sha);
+    OK(C_DigestUpdate, s, text, 5);
+    IS(CKR_OPERATION_ACTIVE, C_Digest, s, text, 32, again, &size);
+    OK(C_DigestInit, s, &sha);
     OK(C_DigestKey, s, import(s, 5, CK_FALSE));
     OK(C_DigestUpdate, s, text + 5, 35);
-    IS(CKR_OPERATION_ACTIVE, C_Digest, s, text, 32, again, &size);
     size = 1;
     IS(CKR_BUFFER_TOO_SMALL, C_DigestFinal, s, again, &size);
     OK(C_DigestFinal, s, again, &size);
