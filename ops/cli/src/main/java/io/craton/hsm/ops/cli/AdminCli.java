@@ -4,6 +4,7 @@ import io.craton.hsm.ops.cli.ConnectionSettings.Key;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.program.UnknownCommand;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -66,7 +67,8 @@ public final class AdminCli {
             names = "--config",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "File with the connection settings (default: ~/.config/craton/admin.conf).")
+            description = "File with the connection settings, which then replaces the CRATON_ADMIN_* variables"
+ + " (default: ~/.config/craton/admin.conf).")
     private @Nullable Path config;
 
     @Option(
@@ -224,7 +226,9 @@ public final class AdminCli {
         put(options, Key.CA, ca);
         put(options, Key.CERTIFICATE, certificate);
         put(options, Key.PRIVATE_KEY, privateKey);
-        return ConnectionSettings.resolve(options, System.getenv(), configFile());
+        // Variables for another cluster must not redirect a command, or mix their credentials into the named file.
+        boolean isNamed = config != null && Files.exists(config);
+        return ConnectionSettings.resolve(options, isNamed ? Map.of() : System.getenv(), configFile());
     }
 
     private static void put(Map<Key, String> options, Key key, @Nullable String value) {

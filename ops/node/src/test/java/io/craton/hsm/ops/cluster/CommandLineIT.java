@@ -58,6 +58,14 @@ class CommandLineIT {
                 "cd '" + Repository.ROOT + "' && eval \"$(bin/craton env)\" && " + command);
     }
 
+    @Test
+    void prefersTheNamedSettingsFileToTheEnvironment() {
+        String elsewhere = "CRATON_ADMIN_ENDPOINT=https://127.0.0.1:1 ";
+
+        assertThat(shell(elsewhere + "bin/craton-admin --config '" + admin.settings() + "' token list"))
+                .contains("command-line");
+    }
+
     private static void ends(int exitCode, String command) {
         AdminProgram.Ended ended = admin.run(command);
         assertThat(ended.exitCode()).as("%s: %s", command, ended.err()).isEqualTo(exitCode);
