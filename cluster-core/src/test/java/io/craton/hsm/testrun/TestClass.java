@@ -28,6 +28,10 @@ record TestClass(Path module, String name, Set<String> tags) {
     private static final String TAG = "Lorg/junit/jupiter/api/Tag;";
     private static final String TAGS = "Lorg/junit/jupiter/api/Tags;";
 
+    /** These modules have no actors, leases or elections. */
+    private static final List<String> COMPUTING_MODULES =
+            List.of("cluster-core", "crypto-backend", "ops/certification");
+
     /** Which cluster a class needs: none, the one that all test classes of a run share, or its own. */
     enum Cluster {
         /** Needs no cluster. */
@@ -96,8 +100,20 @@ record TestClass(Path module, String name, Set<String> tags) {
         return name.endsWith("IT");
     }
 
-    boolean isLong() {
-        return tags.contains("long");
+    /** Whether it keeps a processor busy, and does not depend on timers. */
+    boolean computes() {
+        return !isIntegrationTest()
+                && (COMPUTING_MODULES.stream().anyMatch(module::endsWith)
+                        || name.endsWith("ConformanceTest")
+                        || name.endsWith("SimulationTest"));
+    }
+
+    /** The default tier has only the shared cluster. */
+    Tier tier() {
+        if (tags.contains(Tier.LONG.tag())) {
+            return Tier.LONG;
+        }
+        return tags.contains(Tier.FULL.tag()) || cluster() == Cluster.OWN ? Tier.FULL : Tier.DEFAULT;
     }
 
     Cluster cluster() {

@@ -29,7 +29,7 @@ class TestClassTest {
         assertThat(tagged().cluster()).isEqualTo(Cluster.UNUSED);
         assertThat(tagged("cluster").cluster()).isEqualTo(Cluster.SHARED);
         assertThat(tagged("cluster", "faults").cluster()).isEqualTo(Cluster.EXCLUSIVE);
-        assertThat(tagged("long").isLong()).isTrue();
+        assertThat(tagged("long").tier()).isEqualTo(Tier.LONG);
     }
 
     private static TestClass tagged(String... tags) {

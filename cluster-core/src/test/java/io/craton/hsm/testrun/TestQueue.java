@@ -12,18 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders test classes. Integration tests come first because they mostly wait: those on the shared cluster, then those
- * that need it exclusively. Within a group, the longest class is first. Not thread-safe.
+ * Orders test classes. Those that {@linkplain TestClass#computes compute} come first: they run beside the build, and
+ * never beside the others, whose timers they would delay. Then come the integration tests, because they mostly wait:
+ * those on the shared cluster, and then those that need it exclusively. Within a group, the longest class is first. Not
+ * thread-safe.
  */
 final class TestQueue {
-    private static final int SHORT = 4;
-
     private final Comparator<TestClass> order;
     private final List<TestClass> waiting = new ArrayList<>();
     private final List<TestClass> running = new ArrayList<>();
-
-    /** How many classes may run while integration tests are held, or 0. */
-    private int whileHeld;
+    private boolean isBuilding = true;
 
     /** @param expectedSeconds how long a class takes, for instance by its last run; only the order depends on it */
     TestQueue(ToDoubleFunction<TestClass> expectedSeconds) {
@@ -41,22 +39,13 @@ final class TestQueue {
             case SHARED -> 0;
             case EXCLUSIVE -> 1;
             case OWN -> 2;
-            case UNUSED -> test.isIntegrationTest() ? 3 : SHORT;
+            case UNUSED -> test.computes() ? -1 : test.isIntegrationTest() ? 3 : 4;
         };
     }
 
-    /**
-     * Holds integration tests back until they are {@linkplain #releaseIntegrationTests released}, to leave the
-     * processors to the build or to training.
-     *
-     * @param others how many other classes may run at once in the meantime
-     */
-    void holdIntegrationTests(int others) {
-        whileHeld = others;
-    }
-
-    void releaseIntegrationTests() {
-        whileHeld = 0;
+    /** Until this is called, one class at a time runs beside the build. */
+    void endBuild() {
+        isBuilding = false;
     }
 
     boolean isEmpty() {
@@ -66,11 +55,6 @@ final class TestQueue {
     /** Whether a class of this module is waiting. */
     boolean has(Path module) {
         return waiting.stream().anyMatch(test -> test.module().equals(module));
-    }
-
-    /** Whether an integration test runs or waits. */
-    boolean hasIntegrationTests() {
-        return Stream.concat(running.stream(), waiting.stream()).anyMatch(TestClass::isIntegrationTest);
     }
 
     /** Whether a class that uses the shared cluster runs or waits. */
@@ -106,7 +90,10 @@ final class TestQueue {
     }
 
     private boolean mayRun(TestClass test) {
-        if (whileHeld > 0 && (rank(test) < SHORT || running.size() >= whileHeld)) {
+        if (test.computes()) {
+            return !isBuilding || running.isEmpty();
+        }
+        if (isBuilding || Stream.concat(running.stream(), waiting.stream()).anyMatch(TestClass::computes)) {
             return false;
         }
         return switch (test.cluster()) {

@@ -25,6 +25,7 @@ class TestQueueTest {
         Map<TestClass, Double> seconds = Map.of(SLOW, 9.0, QUICK, 1.0, OTHER, 5.0);
         TestQueue queue = new TestQueue(test -> seconds.getOrDefault(test, 0.0));
         queue.add(List.of(classes));
+        queue.endBuild();
         return queue;
     }
 
@@ -104,18 +105,21 @@ class TestQueueTest {
     }
 
     @Test
-    void runsOneShortTestAtATimeWhileIntegrationTestsAreHeld() {
-        TestQueue queue = queue(SLOW, QUICK, SHARING);
-        queue.holdIntegrationTests(1);
+    void runsOnlyComputingClassesBesideTheBuildAndNoTimersBesideThem() {
+        TestClass vectors = new TestClass(CORE, "VectorConformanceTest", Set.of());
+        TestClass simulation = new TestClass(CORE, "ClusterSimulationTest", Set.of());
+        TestQueue queue = new TestQueue(_ -> 0);
+        queue.add(List.of(QUICK, SHARING, vectors, simulation));
 
-        assertThat(queue.take(null)).contains(SLOW);
+        assertThat(queue.take(null)).contains(vectors);
         assertThat(queue.take(null)).isEmpty();
-        queue.ended(SLOW);
-        assertThat(queue.take(null)).contains(QUICK);
-        queue.ended(QUICK);
+        queue.endBuild();
+        assertThat(queue.take(null)).contains(simulation);
+        queue.ended(vectors);
         assertThat(queue.take(null)).isEmpty();
-        queue.releaseIntegrationTests();
+        queue.ended(simulation);
         assertThat(queue.take(null)).contains(SHARING);
+        assertThat(queue.take(null)).contains(QUICK);
     }
 
     @Test

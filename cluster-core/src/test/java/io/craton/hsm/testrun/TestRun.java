@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs test classes of built modules concurrently and prints their results.
  *
- * <p>Arguments: {@code [--long] [--watch] [--train] [--changed] REPOSITORY [MODULE | CLASS[#METHOD]]...}. With {@code
+ * <p>Arguments: {@code [--full | --long] [--part=N] [--watch] [--train] [--changed] REPOSITORY [MODULE | CLASS[#METHOD]]...}. With {@code
  * --changed}, standard input lists changed files, and only the tests they can affect are run. With {@code --train}, the
  * start-up cache of nodes is created while the first tests run. If the build is still running, each module is tested as
  * soon as it is built. System properties that begin with {@code craton.} are passed to the tests. The exit code is 1 if
@@ -48,16 +48,10 @@ public final class TestRun {
     private static final int CLASSES_AT_ONCE =
             Integer.getInteger("craton.test.jobs", Runtime.getRuntime().availableProcessors() + 1);
 
-    /** Additional workers once the integration tests have ended. Unit tests wait a third of the time. */
-    private static final int MORE_WITHOUT_NODES = 1;
-
     /** Time limit for stopping the shared cluster. */
     private static final Duration STOP = Duration.ofMinutes(2);
 
     private static final Duration BUILD_LOOK = Duration.ofMillis(500);
-
-    /** How many classes run while the build is running. */
-    private static final int SHORT_TESTS_DURING_BUILD = 2;
 
     /** Training starts two nodes and then waits for the JVM to write the cache. */
     private static final Duration TRAINING = Duration.ofMinutes(5);
@@ -97,12 +91,13 @@ public final class TestRun {
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
         Deque<String> words = new ArrayDeque<>(Arrays.asList(arguments));
-        boolean withLong = words.remove("--long");
+        Tier tier = takeTier(words);
+        Set<Part> parts = takeParts(words);
         boolean watched = words.remove("--watch");
         boolean changed = words.remove("--changed");
         boolean train = words.remove("--train");
         Path repository = Path.of(words.remove()).toAbsolutePath().normalize();
-        Selection selection = Selection.of(List.copyOf(words), withLong);
+        Selection selection = Selection.of(List.copyOf(words), tier, parts);
         TestRun run = new TestRun(repository, selection, watched);
         Build build = new Build(Path.of(System.getProperty("craton.test.run", "")));
         Predicate<TestClass> isAffected = changed ? affectedBy(repository, readLines(System.in)) : _ -> true;
@@ -112,6 +107,21 @@ public final class TestRun {
             return;
         }
         System.exit(run.runAll(train, build, isAffected) ? 0 : 1);
+    }
+
+    private static Tier takeTier(Deque<String> words) {
+        return Stream.of(Tier.values())
+                .filter(tier -> words.remove("--" + tier.tag()))
+                .findFirst()
+                .orElse(Tier.DEFAULT);
+    }
+
+    private static Set<Part> takeParts(Deque<String> words) {
+        return Stream.of(Part.values())
+                .filter(part -> words.remove("--part=" + (part.ordinal() + 1)))
+                .findFirst()
+                .map(Set::of)
+                .orElse(Set.of(Part.values()));
     }
 
     private static List<String> readLines(InputStream in) {
@@ -158,17 +168,8 @@ public final class TestRun {
     private boolean runAll(boolean train, Build build, Predicate<TestClass> wanted)
             throws IOException, InterruptedException {
         List<Thread> workers = new ArrayList<>();
-        if (train) {
-            queue.holdIntegrationTests(SHORT_TESTS_DURING_BUILD);
-        }
         for (int i = 0; i < CLASSES_AT_ONCE; i++) {
             workers.add(Thread.ofPlatform().start(this::runClasses));
-        }
-        for (int i = 0; i < MORE_WITHOUT_NODES; i++) {
-            workers.add(Thread.ofPlatform().start(() -> {
-                awaitEndOfIntegrationTests();
-                runClasses();
-            }));
         }
         while (!build.isOver()) {
             Thread.sleep(BUILD_LOOK);
@@ -182,6 +183,7 @@ public final class TestRun {
         if (train) {
             train();
         }
+        endBuild();
         for (Thread worker : workers) {
             worker.join();
         }
@@ -189,20 +191,15 @@ public final class TestRun {
         return report();
     }
 
+    private synchronized void endBuild() {
+        queue.endBuild();
+        notifyAll();
+    }
+
     /** Creates the start-up cache, which halves the start time of a node. The command reports its own failure. */
     private void train() {
         long start = System.nanoTime();
-        synchronized (this) {
-            queue.holdIntegrationTests(1);
-        }
-        try {
-            craton(Map.of(), TRAINING, "train");
-        } finally {
-            synchronized (this) {
-                queue.releaseIntegrationTests();
-                notifyAll();
-            }
-        }
+        craton(Map.of(), TRAINING, "train");
         System.out.println(String.format(
                 Locale.ROOT, "The start-up cache of nodes took %.0f s.", (System.nanoTime() - start) / 1e9));
     }
@@ -250,10 +247,10 @@ public final class TestRun {
             WorkerProcess process = processes.get(test.module());
             if (process == null) {
                 process = WorkerProcess.start(
-                        test.module(), repository.resolve("cluster-core/target/test-classes"), properties(test));
+                        test.module(), repository.resolve("cluster-core/target/test-classes"), properties());
                 processes.put(test.module(), process);
             }
-            return process.run(test, selection.method(), deadline(), watched);
+            return process.run(test, selection, deadline(), watched);
         } catch (IOException e) {
             return Result.none(e.toString());
         }
@@ -263,7 +260,7 @@ public final class TestRun {
         if (watched) {
             return WATCHED_DEADLINE;
         }
-        return selection.withLong() ? LONG_DEADLINE : DEADLINE;
+        return selection.tier() == Tier.LONG ? LONG_DEADLINE : DEADLINE;
     }
 
     /** Idle JVMs take memory, and what their tests share takes processor time. */
@@ -292,7 +289,7 @@ public final class TestRun {
         return process.isAlive() && queue.has(process.module());
     }
 
-    private Map<String, String> properties(TestClass test) {
+    private Map<String, String> properties() {
         Map<String, String> properties = new HashMap<>();
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.startsWith("craton."))
@@ -300,8 +297,7 @@ public final class TestRun {
         properties.put(
                 "craton.backends",
                 repository.resolve("crypto-backend/target/backends").toString());
-        properties.put("craton.long", String.valueOf(selection.withLong()));
-        properties.put(Worker.WITHOUT_LONG, String.valueOf(!selection.withLong(test)));
+        properties.put("craton.long", String.valueOf(selection.tier() == Tier.LONG));
         properties.put(Worker.WATCHED, String.valueOf(watched));
         return properties;
     }
@@ -318,16 +314,6 @@ public final class TestRun {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
-        }
-    }
-
-    private synchronized void awaitEndOfIntegrationTests() {
-        try {
-            while (!allAdded || queue.hasIntegrationTests()) {
-                wait();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
@@ -23,8 +24,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
 
 /**
- * Runs test classes in a JVM with the class path of their module, one after the other. Each line of standard input names one, as {@code DIRECTORY TAB CLASS} or
- * {@code DIRECTORY TAB CLASS#METHOD}, where the directory is for its reports. The answer is a line that begins with {@link #ANSWER}; whatever else comes out was
+ * Runs test classes in a JVM with the class path of their module, one after the other. Each line of standard input names one, as {@code DIRECTORY TAB CLASS[#METHOD] [TAB TAG]...},
+ * with the directory for its reports and the tags of the methods to leave out. The answer is a line that begins with {@link #ANSWER}; whatever else comes out was
  * written by the tests.
  */
 final class Worker {
@@ -34,9 +35,7 @@ final class Worker {
     static final String OUTPUT = "output.txt";
     static final String FAILURES = "failures.txt";
 
-    /** System properties: leave out tests that are tagged {@code long}; write what tests say to standard output, not to a file. */
-    static final String WITHOUT_LONG = "craton.test.without-long";
-
+    /** System property: write the output of tests to standard output, not to a file. */
     static final String WATCHED = "craton.test.watched";
 
     /** How long a test waits for a condition by default. Only a failing test waits this long. */
@@ -51,8 +50,9 @@ final class Worker {
         PrintStream answers = System.out;
         BufferedReader tasks = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String task = tasks.readLine(); task != null; task = tasks.readLine()) {
-            String[] parts = task.split("\t", 2);
-            TestExecutionSummary summary = run(Path.of(parts[0]), parts[1]);
+            List<String> words = List.of(task.split("\t"));
+            TestExecutionSummary summary =
+                    run(Path.of(words.get(0)), request(words.get(1), words.subList(2, words.size())));
             answers.println(ANSWER + summary.getTestsSucceededCount() + "\t" + summary.getTotalFailureCount() + "\t"
                     + (summary.getTestsSkippedCount() + summary.getTestsAbortedCount()));
             answers.flush();
@@ -61,7 +61,7 @@ final class Worker {
         System.exit(0);
     }
 
-    private static TestExecutionSummary run(Path reports, String test) throws IOException {
+    private static TestExecutionSummary run(Path reports, LauncherDiscoveryRequest test) throws IOException {
         if (Boolean.getBoolean(WATCHED)) {
             return execute(reports, test);
         }
@@ -78,11 +78,10 @@ final class Worker {
         }
     }
 
-    private static TestExecutionSummary execute(Path reports, String test) throws IOException {
+    private static TestExecutionSummary execute(Path reports, LauncherDiscoveryRequest test) throws IOException {
         SummaryGeneratingListener results = new SummaryGeneratingListener();
         PrintWriter errors = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        LauncherFactory.create()
-                .execute(request(test), results, new LegacyXmlReportGeneratingListener(reports, errors));
+        LauncherFactory.create().execute(test, results, new LegacyXmlReportGeneratingListener(reports, errors));
         TestExecutionSummary summary = results.getSummary();
         if (summary.getTotalFailureCount() > 0) {
             try (PrintWriter failures =
@@ -93,15 +92,15 @@ final class Worker {
         return summary;
     }
 
-    private static LauncherDiscoveryRequest request(String test) {
+    private static LauncherDiscoveryRequest request(String test, List<String> excludedTags) {
         String[] names = test.split("#", 2);
         LauncherDiscoveryRequestBuilder request =
                 LauncherDiscoveryRequestBuilder.request().selectors(selectClass(names[0]));
         if (names.length == 2) {
             request.filters(MethodFilter.includeMethodNamePatterns(".*#" + Pattern.quote(names[1])));
         }
-        if (Boolean.getBoolean(WITHOUT_LONG)) {
-            request.filters(TagFilter.excludeTags("long"));
+        if (!excludedTags.isEmpty()) {
+            request.filters(TagFilter.excludeTags(excludedTags));
         }
         return request.build();
     }

@@ -30,7 +30,7 @@ final class WorkerProcess implements AutoCloseable {
     private static final String NO_OPTIMISER = "-XX:TieredStopAtLevel=1";
 
     /** Their tests mostly run cryptography, which takes five times as long without the optimising compiler. */
-    private static final List<String> COMPUTING_MODULES =
+    private static final List<String> CRYPTOGRAPHIC_MODULES =
             List.of("crypto-backend", "auth", "ops/admin", "ops/certification");
 
     private static final List<String> FLAGS = List.of(
@@ -39,6 +39,10 @@ final class WorkerProcess implements AutoCloseable {
             "-XX:+EnableDynamicAgentLoading",
             "-XX:+UseTransparentHugePages",
             "-Xmx1g");
+
+    /** The beginnings of the environment variables that configure tests; {@code bin/test --help} lists them. */
+    private static final List<String> TEST_SETTINGS =
+            List.of("CRATON_VECTORS", "CRATON_ACVPTOOL", "CRATON_PACKAGE_CACHE", "CRATON_FUZZ_");
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -82,7 +86,8 @@ final class WorkerProcess implements AutoCloseable {
         command.add("setsid");
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
-        command.addAll(COMPUTING_MODULES.stream().anyMatch(module::endsWith) ? LATE_OPTIMISER : List.of(NO_OPTIMISER));
+        command.addAll(
+                CRYPTOGRAPHIC_MODULES.stream().anyMatch(module::endsWith) ? LATE_OPTIMISER : List.of(NO_OPTIMISER));
         properties.forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.add("-cp");
         command.add(String.join(
@@ -94,10 +99,16 @@ final class WorkerProcess implements AutoCloseable {
         command.add(Worker.class.getName());
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(module.toFile()).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> !isInherited(name));
         builder.environment().put("CRATON_NODE_JAVA_OPTS", NO_OPTIMISER);
         // A build or a training that a test starts by accident would disturb all other tests.
         builder.environment().put("CRATON_NO_BUILD", "1");
         return new WorkerProcess(module, builder.start());
+    }
+
+    /** After {@code eval "$(bin/craton env)"}, other variables would send tests to the user's own cluster. */
+    static boolean isInherited(String variable) {
+        return !variable.startsWith("CRATON_") || TEST_SETTINGS.stream().anyMatch(variable::startsWith);
     }
 
     Path module() {
@@ -111,10 +122,9 @@ final class WorkerProcess implements AutoCloseable {
     /**
      * Runs a class.
      *
-     * @param method one of its methods, or empty for all
      * @param watched whether the output goes to this process's output, too
      */
-    Result run(TestClass test, String method, Duration deadline, boolean watched) throws IOException {
+    Result run(TestClass test, Selection selection, Duration deadline, boolean watched) throws IOException {
         Path reports = test.reports();
         delete(reports);
         Files.createDirectories(reports);
@@ -122,7 +132,9 @@ final class WorkerProcess implements AutoCloseable {
                 () -> endOverdue(reports),
                 CompletableFuture.delayedExecutor(deadline.toMillis(), TimeUnit.MILLISECONDS));
         try {
-            tasks.write(reports + "\t" + test.name() + (method.isEmpty() ? "" : "#" + method) + "\n");
+            String method = selection.method().isEmpty() ? "" : "#" + selection.method();
+            tasks.write(reports + "\t" + test.name() + method + "\t" + String.join("\t", selection.excludedTags(test))
+                    + "\n");
             tasks.flush();
             return await(reports, watched);
         } catch (IOException e) {

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stock tools through the client library and the gateway. Needs opensc, gnutls-bin and openssl. */
+@Tag("full")
 class ClientToolsIT {
     private static final Path MODULE = Path.of("target/native/libcraton_hsm.so").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Against OpenLDAP: transport, binds, policy, referrals and fail-over as a real server does them. */
 @Timeout(90)
+@Tag("full")
 final class OpenLdapIT {
     private static final String BASE = "dc=example,dc=com";
 

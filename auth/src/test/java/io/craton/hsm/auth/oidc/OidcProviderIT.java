@@ -38,11 +38,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Sign-in against a third-party provider, with its real pages, tokens and keys. */
 @Timeout(180)
+@Tag("full")
 final class OidcProviderIT {
     private static final String SECRET = "a-client-secret-for-a-test-0123456789";
 

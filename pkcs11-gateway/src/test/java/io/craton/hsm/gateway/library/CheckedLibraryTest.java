@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The client library tests that are worth running under a slow memory or lock checker. */
 @Tag("long")
+@Tag("full")
 final class CheckedLibraryTest {
     private static final Path VALGRIND = Path.of("/usr/bin/valgrind");
 

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * way and at every request. No call may fail, and every result must be correct.
  */
 @Timeout(240)
+@Tag("full")
 final class SurvivalIT {
     /** Requests between two injected faults. One run of the application sends about forty requests. */
     private static final int EVERY = 12;

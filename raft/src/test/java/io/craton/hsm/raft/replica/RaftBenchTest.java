@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The benchmark runs and reports numbers; speed is not asserted. It uses one node, or three with {@code
  * -Dcraton.long=true} to include an election.
  */
+@Tag("full")
 class RaftBenchTest {
     private static final List<String> FLAGS = List.of(
             "--sun-misc-unsafe-memory-access=allow",

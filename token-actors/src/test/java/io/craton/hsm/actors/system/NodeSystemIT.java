@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class NodeSystemIT {
     private static final int RESTARTS = Boolean.getBoolean("craton.long") ? 3 : 1;
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that need a separate process: the runner's memory use and the wrapper's standard output. */
+@Tag("full")
 class AcvpProcessTest {
     private static final int TESTS = 1_600;
     private static final int MESSAGE_BYTES = 32 * 1024;

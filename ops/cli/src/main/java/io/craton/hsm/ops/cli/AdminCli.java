@@ -68,7 +68,7 @@ public final class AdminCli {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             description = "File with the connection settings, which then replaces the CRATON_ADMIN_* variables"
- + " (default: ~/.config/craton/admin.conf).")
+                    + " (default: ~/.config/craton/admin.conf).")
     private @Nullable Path config;
 
     @Option(

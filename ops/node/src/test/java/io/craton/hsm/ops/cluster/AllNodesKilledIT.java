@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** Kills or stops all nodes at once, and checks that their disks reveal no secrets. */
 @Tag("faults")
 @Timeout(500)
+@Tag("full")
 class AllNodesKilledIT {
     private static final String SECRET = "0f-this-is-label-id-and-key-at-once-3b";
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that application requests are audited. {@link KilledNodeIT} covers auditing when a node dies. */
 @Tag("cluster")
 @Timeout(300)
+@Tag("full")
 class AuditIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * connection, leak nothing and not disturb another application. Uses its own cluster, because resource counts are
  * meaningful only on an otherwise idle node.
  */
+@Tag("full")
 class BadInputIT {
     private static final int RANDOM_FRAMES = Boolean.getBoolean("craton.long") ? 20_000 : 1_000;
     private static final long SEED = 20_261_121;

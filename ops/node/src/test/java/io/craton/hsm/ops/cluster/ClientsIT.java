@@ -123,6 +123,7 @@ class ClientsIT {
 
     /** The tool inspects the key and sends the PIN again after starting the signature. */
     @Test
+    @Tag("full")
     void pkcs11ToolSignsWithAKeyThatAsksForThePinEachTime() throws IOException {
         Path data = Files.writeString(directory.resolve("data"), "what is signed");
         Path signature = directory.resolve("signature");
@@ -142,6 +143,7 @@ class ClientsIT {
 
     /** The tool asks for a derived key with every usage, which the default key policy must accept. */
     @Test
+    @Tag("full")
     void pkcs11ToolDerivesTheSameSecretAsOpenssl() throws IOException {
         Path tokenPublic = directory.resolve("token.der");
         Path peerPrivate = directory.resolve("peer.pem");
@@ -170,6 +172,7 @@ class ClientsIT {
 
     /** Without CKA_EC_POINT on the private key, libp11 takes the first public key with the same ID, and here both IDs are empty. */
     @Test
+    @Tag("full")
     void opensslRequestsACertificateForTheRightKeyWhenKeysHaveNoId() throws IOException {
         List<String> labels = List.of("no-id-1", "no-id-2");
         for (String label : labels) {
@@ -191,6 +194,7 @@ class ClientsIT {
     }
 
     @Test
+    @Tag("full")
     void p11toolExportsAnEd25519PublicKeyThatVerifiesSignaturesOfTheToken() throws IOException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/p11tool")), "p11tool is not installed");
         Path data = Files.writeString(directory.resolve("data"), "signed with Ed25519");
@@ -235,6 +239,7 @@ class ClientsIT {
     }
 
     @ParameterizedTest
+    @Tag("full")
     @CsvSource({"--test, No errors", "--test-fork, Calling C_Initialize in forked child process"})
     void openscsToolFindsNothingWrong(String test, String said) throws IOException {
         pkcs11Tool("--keypairgen", "--key-type", "rsa:2048", "--label", "tested", "--id", "41")
@@ -243,6 +248,7 @@ class ClientsIT {
     }
 
     @Test
+    @Tag("full")
     void openscsToolCallsFromSeveralThreads() {
         assertThat(command("pkcs11-tool", "--module", cluster.module().toString())
                         .and("--test-threads", "ILGISLT0", "--test-threads", "ILGISLT0")
@@ -252,6 +258,7 @@ class ClientsIT {
     }
 
     @ParameterizedTest
+    @Tag("full")
     @ValueSource(ints = {17, 25})
     void javaKeepsACertificateChainAndSigns(int version) {
         Optional<Path> home = jdk(version);
@@ -277,6 +284,7 @@ class ClientsIT {
 
     /** The configuration makes secrets unreadable, so the handshake succeeds only if the token derives all of them. */
     @ParameterizedTest
+    @Tag("full")
     @ValueSource(ints = {17, 25})
     void javaTalksTls12WithSecretsThatNeverLeaveTheToken(int version) throws IOException {
         Optional<Path> home = jdk(version);
@@ -381,6 +389,7 @@ class ClientsIT {
     }
 
     @ParameterizedTest
+    @Tag("full")
     @ValueSource(
             strings = {
                 "child-initializes-anew",

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("cluster")
 @Timeout(240)
+@Tag("full")
 class CommandLineIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

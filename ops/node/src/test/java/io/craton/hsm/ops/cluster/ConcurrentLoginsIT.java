@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * so the timeouts are generous here; {@link ConcurrentLoginsAtDefaultCostIT} uses the default timeouts and PIN iterations.
  */
 @Tag("faults")
+@Tag("full")
 class ConcurrentLoginsIT {
     private static final Logger LOG = LoggerFactory.getLogger(ConcurrentLoginsIT.class);
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /** Checks what all pages of the console share, on a three-node cluster. {@link ConsoleTasksIT} checks each page, and {@link KilledNodeIT} the dashboard while a node is killed. */
 @Tag("cluster")
 @Timeout(240)
+@Tag("full")
 class ConsoleIT {
     /** More than the number of tab stops on any page. */
     private static final int MAX_STOPS = 200;

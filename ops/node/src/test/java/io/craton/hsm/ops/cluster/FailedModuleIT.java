@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node's entropy source gets stuck while the node leads a token and serves an application. */
 @Tag("faults")
+@Tag("full")
 class FailedModuleIT {
     private static final Duration WITHIN = Duration.ofSeconds(30);
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("faults")
 @Timeout(120)
+@Tag("full")
 class FiguresIT {
     @TempDir
     private static Path directory;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * their usual accounts. Programs that are not installed are skipped.
  */
 @Tag("cluster")
+@Tag("full")
 class GuidesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("cluster")
 @Timeout(240)
+@Tag("full")
 class JmxIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

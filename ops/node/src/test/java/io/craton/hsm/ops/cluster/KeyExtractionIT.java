@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * through the client library.
  */
 @Tag("cluster")
+@Tag("full")
 class KeyExtractionIT {
     private static final Duration DEADLINE = Duration.ofSeconds(120);
     private static final String FLOODED_RULE = "key-needs-trusted-wrapping-key";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests docs/operate/key-rotation.md and key-inventory.md, and what real clients see of a rotated key. */
 @Tag("cluster")
 @Timeout(600)
+@Tag("full")
 class KeyRotationIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 

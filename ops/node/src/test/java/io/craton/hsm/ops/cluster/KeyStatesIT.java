@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests docs/concepts/key-states.md. */
 @Tag("cluster")
 @Timeout(400)
+@Tag("full")
 class KeyStatesIT {
     @TempDir
     private Path directory;

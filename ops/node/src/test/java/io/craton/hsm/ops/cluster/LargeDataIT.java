@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams large data through multi-part operations: 32 MiB, or 1 GiB with {@code -Dcraton.long=true}. */
 @Tag("cluster")
+@Tag("full")
 class LargeDataIT {
     private static final boolean IS_LONG = Boolean.getBoolean("craton.long");
     private static final int MEBIBYTES = IS_LONG ? 1024 : 32;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests {@code bin/craton} on a running cluster. */
 @Tag("cluster")
 @Timeout(240)
+@Tag("full")
 class LauncherIT {
     private static TestCluster cluster;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Operators move leadership and drain nodes, by the API, the command line and JMX. */
 @Tag("faults")
 @Timeout(180)
+@Tag("full")
 class LeadershipByHandIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String GROUP = TestCluster.TOKEN_GROUP;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests docs/operate/logs.md on a running node. */
 @Tag("cluster")
+@Tag("full")
 class LogsIT {
     private final TestCluster cluster = TestCluster.shared();
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Moves nginx from SoftHSM2 to the cluster, and tests docs/operate/migrating.md and import-export.md. */
 @Tag("cluster")
 @Timeout(600)
+@Tag("full")
 class MigrationIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final Path NGINX = Path.of("/usr/sbin/nginx");

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * could commit, so that its receipts are the only record of its changes.
  */
 @Tag("cluster")
+@Tag("full")
 class ReceiptAbuseIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int DEMO_SLOT = 0;

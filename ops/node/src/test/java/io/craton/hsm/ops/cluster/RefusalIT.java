@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A node that cannot start must print one line that explains the problem and exit with a non-zero code. */
 @Tag("cluster")
 @Timeout(120)
+@Tag("full")
 class RefusalIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * KilledNodeIT} covers signing while a node is killed.
  */
 @Tag("cluster")
+@Tag("full")
 class RemoteClientIT {
     private final TestCluster cluster = TestCluster.shared();
 

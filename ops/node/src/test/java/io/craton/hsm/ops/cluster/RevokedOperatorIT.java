@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("cluster")
 @Timeout(240)
+@Tag("full")
 class RevokedOperatorIT {
     private static final String NODE = "n2";
     private static final Duration DEADLINE = Duration.ofSeconds(90);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("cluster")
 @Timeout(240)
+@Tag("full")
 class SignInIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

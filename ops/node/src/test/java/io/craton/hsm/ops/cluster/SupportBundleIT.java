@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Collects support bundles from a working cluster. {@link MinorityIT} collects one without a majority. */
 @Tag("cluster")
 @Timeout(240)
+@Tag("full")
 class SupportBundleIT {
     private static final String WRONG_PIN = "a-wrong-pin-4711";
     private static final String WRONG_PASSWORD = "a-wrong-password-4711";

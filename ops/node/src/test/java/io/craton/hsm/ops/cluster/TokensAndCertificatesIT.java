@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/operate/tokens.md and operator-certificates.md, on real nodes. */
 @Tag("cluster")
+@Tag("full")
 class TokensAndCertificatesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String SELF = "/api/v1/operator";

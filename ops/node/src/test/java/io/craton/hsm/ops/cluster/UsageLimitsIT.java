@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests docs/concepts/usage-limits.md, and the attributes through the client library. */
 @Tag("cluster")
 @Timeout(400)
+@Tag("full")
 class UsageLimitsIT {
     @TempDir
     private Path directory;

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * test the path to them. {@code -Dcraton.long=true} runs all cases.
  */
 @Tag("cluster")
+@Tag("full")
 class VectorsIT {
     private static final String NONE = ".";
 

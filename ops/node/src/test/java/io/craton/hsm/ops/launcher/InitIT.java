@@ -12,10 +12,12 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the files generated for a multi-machine cluster. The fault runs show that nodes work with them. */
+@Tag("full")
 class InitIT {
     @TempDir
     Path directory;

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * Runs every ACVP vector file under CRATON_VECTORS. With craton.long, it also tests each backend separately and
  * includes the slow files.
  */
+@Tag("full")
 class AcvpConformanceTest {
     private static final Logger LOG = LoggerFactory.getLogger(AcvpConformanceTest.class);
 

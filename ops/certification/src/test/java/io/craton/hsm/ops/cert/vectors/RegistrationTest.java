@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests every capability that the module registers. Slow keys and signatures need {@code -Dcraton.long=true}. */
+@Tag("full")
 class RegistrationTest {
     private static final boolean IS_LONG = Boolean.getBoolean("craton.long");
     private static final ObjectMapper JSON = new ObjectMapper();

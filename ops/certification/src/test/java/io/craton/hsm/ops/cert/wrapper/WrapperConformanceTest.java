@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Sends every ACVP vector set under CRATON_VECTORS to the wrapper, as the harnesses do. Runs a few tests per group and
  * no large data tests, unless craton.long is set.
  */
+@Tag("full")
 class WrapperConformanceTest {
     private static final boolean IS_LONG = Boolean.getBoolean("craton.long");
     private static final int TESTS_OF_A_GROUP = IS_LONG ? Integer.MAX_VALUE : 2;
