@@ -7,6 +7,7 @@
  *   p11_chaos MODULE TOKEN PIN_FILE leaves CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE login CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE guess CLIENT CLIENTS SEED SECONDS
+ *   p11_chaos MODULE TOKEN PIN_FILE hoard RESOURCE RESOURCES SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE look CLIENT CLIENTS ROUNDS -
  *
  * Time is divided into rounds of two seconds. In each round, every client creates one secret key, labelled
@@ -16,7 +17,8 @@
  * the PIN is locked or the time is up, and then tries the correct PIN once. "session" has no rounds: its threads
  * create, read, change, use and destroy session keys, labelled sCLIENT-NUMBER, until the time is up or it gets SIGTERM.
  * "leaves" signs different messages with one HSS key, which client 0 generates, and reports a hash of each one-time
- * signature under the label leaf-KEY-LEVEL-INDEX.
+ * signature under the label leaf-KEY-LEVEL-INDEX. "hoard" takes as much as it gets of one resource, keeps it for some
+ * seconds, and says on standard error how far it got.
  * Output:
  *
  *   START END OPERATION LABEL VALUE RESULT
@@ -617,9 +619,101 @@ static void look(const char *token, uint64_t clients, long long rounds) {
     }
 }
 
+/* ---- a hostile application ---- */
+
+#define HOARDED_OBJECT_BYTES 60000
+#define MAX_HOARDED_OBJECTS 65536
+#define HOLD_SECONDS 4
+
+static CK_BYTE ballast[1 << 20];
+static CK_OBJECT_HANDLE hoarded[MAX_HOARDED_OBJECTS];
+static size_t hoarded_count;
+
+static CK_RV take_session(void) {
+    return p11->C_OpenSession(slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &session);
+}
+
+/* A node cannot release the plaintext of AES-GCM before the tag, so it keeps all input. */
+static CK_RV take_unfinished_operation(void) {
+    CK_ULONG key_bytes = 32;
+    CK_ATTRIBUTE template[] = {{CKA_VALUE_LEN, &key_bytes, sizeof key_bytes}, {CKA_DECRYPT, &yes, 1}};
+    CK_GCM_PARAMS parameters = {ballast, 12, 96, NULL, 0, 128};
+    CK_OBJECT_HANDLE key;
+    CK_RV rv = take_session();
+    rv = rv != CKR_OK ? rv : p11->C_GenerateKey(session, &(CK_MECHANISM){CKM_AES_KEY_GEN, NULL, 0}, template, 2, &key);
+    rv = rv != CKR_OK ? rv : p11->C_DecryptInit(session, &(CK_MECHANISM){CKM_AES_GCM, &parameters, sizeof parameters}, key);
+    for (int part = 0; part < 8 && rv == CKR_OK; part++) {
+        rv = p11->C_DecryptUpdate(session, ballast, sizeof ballast, ballast, &(CK_ULONG){sizeof ballast});
+    }
+    return rv;
+}
+
+static CK_RV create_large(CK_BBOOL on_token, CK_OBJECT_HANDLE *object) {
+    CK_OBJECT_CLASS class = CKO_DATA;
+    CK_ATTRIBUTE template[] = {{CKA_CLASS, &class, sizeof class}, {CKA_TOKEN, &on_token, 1}, {CKA_VALUE, ballast, HOARDED_OBJECT_BYTES}};
+    return p11->C_CreateObject(session, template, 3, object);
+}
+
+static CK_RV take_session_object(void) {
+    CK_RV rv = draw() % 64 == 0 ? take_session() : CKR_OK;
+    return rv != CKR_OK ? rv : create_large(CK_FALSE, &(CK_OBJECT_HANDLE){0});
+}
+
+static CK_RV take_token_object(void) {
+    if (hoarded_count == MAX_HOARDED_OBJECTS) {
+        return CKR_HOST_MEMORY;
+    }
+    long long start = now_nanos();
+    CK_RV rv = create_large(CK_TRUE, &hoarded[hoarded_count]);
+    if (rv != CKR_DEVICE_MEMORY) {
+        say(start, "number", "made", rv == CKR_OK ? hoarded[hoarded_count++] >> 1 : 0, rv);
+    }
+    return rv;
+}
+
+static CK_RV take_search(void) {
+    uint64_t unique = draw();
+    memcpy(ballast, &unique, sizeof unique);
+    CK_RV rv = take_session();
+    return rv != CKR_OK ? rv : p11->C_FindObjectsInit(session, &(CK_ATTRIBUTE){CKA_LABEL, ballast, 400}, draw() % 2);
+}
+
+static const struct {
+    const char *name;
+    CK_RV (*take)(void);
+} resources[] = {
+    {"unfinished operations of 8 MiB", take_unfinished_operation},
+    {"session objects of 60 KB", take_session_object},
+    {"token objects of 60 KB", take_token_object},
+    {"sessions", take_session},
+    {"sessions with an unfinished search", take_search},
+};
+
+static void hoard(const char *token, uint64_t resource, double seconds) {
+    long long end = now_nanos() + (long long)(seconds * 1e9);
+    while (!ensure_session(token) && now_nanos() < end) {
+        rest();
+    }
+    if (!logged_in || resource >= sizeof resources / sizeof *resources) {
+        fprintf(stderr, "the hostile application cannot start\n");
+        exit(1);
+    }
+    CK_RV rv = CKR_OK;
+    unsigned long taken = 0;
+    while (rv != CKR_DEVICE_MEMORY && rv != CKR_SESSION_COUNT && now_nanos() < end) {
+        rv = resources[resource].take();
+        taken += rv == CKR_OK;
+    }
+    fprintf(stderr, "  took %lu %s; the last call returned 0x%lx\n", taken, resources[resource].name, rv);
+    nanosleep(&(struct timespec){.tv_sec = HOLD_SECONDS}, NULL);
+    for (size_t i = 0; i < hoarded_count; i++) {
+        (void)p11->C_DestroyObject(session, hoarded[i]);
+    }
+}
+
 int main(int argc, char **argv) {
     if (argc != 9) {
-        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|leaves|login|guess CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
+        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|leaves|login|guess|hoard CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
         return 2;
     }
     void *module = dlopen(argv[1], RTLD_NOW | RTLD_LOCAL);
@@ -649,6 +743,8 @@ int main(int argc, char **argv) {
         use_leaves(token, client, atof(argv[8]));
     } else if (strcmp(task, "login") == 0) {
         log_in_and_out(token, atof(argv[8]));
+    } else if (strcmp(task, "hoard") == 0) {
+        hoard(token, client, atof(argv[8]));
     } else if (strcmp(task, "guess") == 0) {
         strcpy(self, task); /* all clients use up the attempts of one PIN */
         guess(token, atof(argv[8]));

@@ -36,11 +36,22 @@ final class ChaosClients implements AutoCloseable {
     private static final int MOST_TRIES = 10;
     private static final Duration LOOKING = Duration.ofMinutes(5);
 
+    /** The number of resources that the task {@code hoard} knows. */
+    private static final int RESOURCES = 5;
+
+    /** A hostile application stops earlier when it is refused. */
+    private static final Duration HOARDING = Duration.ofSeconds(30);
+
+    /** Runs a program as nobody, in the nodes' group, and with access to the files of the run. */
+    private static final List<String> OTHER_USER = List.of(
+            "setpriv", "--reuid=65534", "--clear-groups", "--inh-caps=+dac_override", "--ambient-caps=+dac_override");
+
     private static final Pattern PRESENTED = Pattern.compile("receipts presented: (\\d+), restored: (\\d+)\n");
 
     private final Path directory;
     private final ChaosCluster cluster;
     private final List<Process> working = new ArrayList<>();
+    private final List<Path> hoardings = new ArrayList<>();
 
     /** @param directory where programs, PINs and histories are kept */
     ChaosClients(Path directory, ChaosCluster cluster) {
@@ -152,7 +163,8 @@ final class ChaosClients implements AutoCloseable {
      */
     Path start(String task, Token token, int client, int first, Work work) {
         Path lines = directory.resolve(task + client + ".history");
-        start(
+        working.add(start(
+                List.of(),
                 token,
                 preferring(first),
                 lines,
@@ -160,14 +172,15 @@ final class ChaosClients implements AutoCloseable {
                 String.valueOf(client),
                 String.valueOf(work.clients()),
                 String.valueOf(work.seed()),
-                String.valueOf(work.time().toSeconds()));
+                String.valueOf(work.time().toSeconds())));
         return lines;
     }
 
     /** Searches for the keys of all rounds through a single node. */
     Path look(int node, int clients, int rounds) {
         Path lines = directory.resolve("look" + node + ".history");
-        start(
+        working.add(start(
+                List.of(),
                 Token.SHARED,
                 List.of(node),
                 lines,
@@ -175,13 +188,44 @@ final class ChaosClients implements AutoCloseable {
                 String.valueOf(node),
                 String.valueOf(clients),
                 String.valueOf(rounds),
-                "-");
+                "-"));
         finish(LOOKING);
         return lines;
     }
 
-    private void start(Token token, List<Integer> inOrder, Path lines, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
+    /**
+     * Lets a hostile application exhaust the next of its resources at this node, and waits until it has ended. It has a
+     * user ID of its own, and so its own budgets.
+     */
+    void hoard(int node) {
+        String resource = String.valueOf(hoardings.size() % RESOURCES);
+        Path lines = directory.resolve("hoard" + hoardings.size() + ".history");
+        hoardings.add(lines);
+        Process hostile = start(
+                OTHER_USER,
+                Token.SHARED,
+                preferring(node),
+                lines,
+                "hoard",
+                resource,
+                String.valueOf(RESOURCES),
+                String.valueOf(hoardings.size()),
+                String.valueOf(HOARDING.toSeconds()));
+        try {
+            awaitSuccess(hostile, LOOKING);
+        } finally {
+            hostile.destroyForcibly();
+        }
+    }
+
+    /** The output files of the hostile applications so far. */
+    List<Path> hoardings() {
+        return List.copyOf(hoardings);
+    }
+
+    private Process start(List<String> launcher, Token token, List<Integer> inOrder, Path lines, String... arguments) {
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of(
                 directory.resolve("p11_chaos").toString(),
                 MODULE.toString(),
                 token.name(),
@@ -193,7 +237,7 @@ final class ChaosClients implements AutoCloseable {
                     .redirectOutput(lines.toFile());
             builder.environment()
                     .put("CRATON_HSM_CONFIG", configuration(inOrder).toString());
-            working.add(builder.start());
+            return builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -206,16 +250,18 @@ final class ChaosClients implements AutoCloseable {
 
     /** Waits up to {@code longest} for each client to exit successfully. */
     void finish(Duration longest) {
+        working.forEach(client -> awaitSuccess(client, longest));
+        working.clear();
+    }
+
+    private static void awaitSuccess(Process client, Duration longest) {
         try {
-            for (Process client : working) {
-                if (!client.waitFor(longest.toSeconds(), TimeUnit.SECONDS)) {
-                    throw new AssertionError("a client hangs");
-                }
-                if (client.exitValue() != 0) {
-                    throw new AssertionError("a client ended with " + client.exitValue());
-                }
+            if (!client.waitFor(longest.toSeconds(), TimeUnit.SECONDS)) {
+                throw new AssertionError("a client hangs");
             }
-            working.clear();
+            if (client.exitValue() != 0) {
+                throw new AssertionError("a client ended with " + client.exitValue());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);

@@ -8,6 +8,7 @@ import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.status.StatusClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -53,12 +54,10 @@ final class ChaosCluster implements AutoCloseable {
     private volatile List<Integer> members;
     private final Map<Integer, FaultDescriptions> words = new HashMap<>();
     private final Map<Integer, Process> processes = new HashMap<>();
+    private final Disks disks = new Disks(node -> home(node).resolve("data"));
 
-    /** Whether some node's data was deleted, and its audit log with it. */
-    private boolean diskLost;
-
-    /** Flags of the nodes' JVMs. */
-    private String flags = System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "");
+    /** Flags of the nodes' JVMs. The heap is small, so that a hostile application soon reaches its budgets. */
+    private String flags = System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "") + " -Xmx512m";
 
     private ChaosCluster(Path directory, int nodes, Namespaces network) {
         this.directory = directory;
@@ -114,10 +113,10 @@ final class ChaosCluster implements AutoCloseable {
         clients.prepare();
     }
 
-    private String lastLogLines() throws IOException {
+    private String lastLogLines() {
         StringBuilder text = new StringBuilder();
         for (int node : processes.keySet()) {
-            List<String> lines = Files.readAllLines(home(node).resolve("log/node.log"));
+            List<String> lines = log(node);
             lines.subList(Math.max(0, lines.size() - SHOWN_LOG_LINES), lines.size())
                     .forEach(
                             line -> text.append("\nn").append(node).append(": ").append(line));
@@ -209,10 +208,24 @@ final class ChaosCluster implements AutoCloseable {
         }
     }
 
-    /** Deletes the data of a stopped node, so that it starts empty. */
-    void wipe(int node) {
-        diskLost = true;
-        Shell.run("rm", "-rf", home(node).resolve("data").toString());
+    Disks disks() {
+        return disks;
+    }
+
+    /** The lines in which nodes report that they ran out of memory. */
+    List<String> outOfMemory() {
+        return processes.keySet().stream()
+                .flatMap(node -> log(node).stream())
+                .filter(line -> line.contains("OutOfMemoryError"))
+                .toList();
+    }
+
+    private List<String> log(int node) {
+        try {
+            return Files.readAllLines(home(node).resolve("log/node.log"), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The audit files of all nodes; empty if a disk was wiped and records may be missing. */
@@ -225,7 +238,7 @@ final class ChaosCluster implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         }
-        return diskLost ? Optional.empty() : Optional.of(files);
+        return disks.auditRecordsLost() ? Optional.empty() : Optional.of(files);
     }
 
     Optional<NodeReport> report(int node) {
@@ -255,13 +268,13 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until all nodes serve. A node that exited is restarted, after following the advice in its error message.
+     * Waits until all nodes serve. A node that exited is restarted, as systemd would do.
      */
     void awaitServing() {
         await(
                 SERVING,
                 () -> {
-                    all().stream().filter(node -> !runs(node)).forEach(this::startAsTold);
+                    all().stream().filter(node -> !runs(node)).forEach(this::startNode);
                     return all().stream().allMatch(this::serves);
                 },
                 "not every node serves; see target/chaos-logs");
@@ -320,19 +333,6 @@ final class ChaosCluster implements AutoCloseable {
         words.addAll(List.of(command));
         words.add("--no-wait");
         Shell.run(network.command(from, words.toArray(String[]::new)).toArray(String[]::new));
-    }
-
-    private void startAsTold(int node) {
-        try {
-            List<String> said = Files.readAllLines(home(node).resolve("log/node.log"));
-            if (said.getLast().startsWith("craton:") && said.getLast().contains(".damaged, and start")) {
-                System.out.println("  " + said.getLast());
-                wipe(node);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        startNode(node);
     }
 
     static void await(Duration longest, BooleanSupplier condition, String otherwise) {

@@ -63,6 +63,7 @@ class ChaosIT {
             System.out.printf("seed %d, %d nodes, %d s%n", SEED, NODES, TIME.toSeconds());
             Findings findings = new ChaosRun(cluster, SEED, TIME, kinds()).run();
             print(findings);
+            System.out.println(cluster.disks());
             assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
             assertThat(findings.observations().size() - findings.unanswered()).isGreaterThan(TIME.toSeconds() * 10);
             // In a short run, a single outage can take all the time after the key was generated.

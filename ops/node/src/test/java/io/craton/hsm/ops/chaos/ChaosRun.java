@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.craton.hsm.ops.chaos.ChaosClients.Token;
 import io.craton.hsm.ops.chaos.Observation.Result;
 import java.io.IOException;
@@ -99,16 +101,34 @@ final class ChaosRun {
         List<List<Observation>> workers = ofWorkers.stream().map(ChaosRun::read).toList();
         workers.forEach(all::addAll);
         ofOthers.forEach(each -> all.addAll(read(each)));
+        cluster.clients().hoardings().forEach(each -> all.addAll(read(each)));
         List<String> violations = violations(all);
         // A violation is more informative than a node that fails to recover or respond.
         if (violations.isEmpty()) {
             if (stuck != null) {
                 throw stuck;
             }
+            assertThat(cluster.outOfMemory()).isEmpty();
+            // The applications may have ended during the last fault.
+            injected.stream()
+                    .limit(Math.max(0, injected.size() - 1))
+                    .forEach(fault -> requireSignatures(fault, workers));
             lookAtEveryNode(all);
             violations = violations(all);
         }
         return new Findings(all, pauses(injected, workers), violations);
+    }
+
+    private static void requireSignatures(InjectedFault during, List<List<Observation>> ofClients) {
+        if (during.fault().requiresSignatures()) {
+            long repaired = during.end() - CALM.toNanos();
+            assertThat(ofClients)
+                    .as("every application signs during: %s", during.fault().words())
+                    .map(client -> client.stream()
+                            .filter(each -> each.act() == Observation.Act.SIGN && each.result() == Result.OK)
+                            .anyMatch(each -> each.start() > during.start() && each.end() < repaired))
+                    .containsOnly(true);
+        }
     }
 
     private void lookAtEveryNode(List<Observation> all) {
@@ -129,11 +149,13 @@ final class ChaosRun {
                 left.addAll(kinds);
             }
             Fault fault = left.remove(random.nextInt(left.size()));
-            System.out.printf("%s ...%n", fault.words());
+            System.out.printf("%d. %s ...%n", injected.size() + 1, fault.words());
             long start = System.nanoTime();
             fault.inject(cluster, random);
             cluster.awaitServing();
             ChaosCluster.sleep(CALM);
+            // The first scrub of a node may have found damage meanwhile.
+            cluster.awaitServing();
             injected.add(new InjectedFault(fault, start, System.nanoTime()));
         }
     }

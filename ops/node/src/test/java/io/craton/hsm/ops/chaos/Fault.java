@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 
@@ -21,6 +24,11 @@ enum Fault {
     SYNC_FAILS("fsync fails on the leader"),
     CLOCK_STEP("the leader's clock is an hour ahead, then an hour behind"),
     DISK_LOST("another node killed, its disk wiped, started again"),
+    FLIPPED_BIT("a bit flipped in a file of one node"),
+    TRUNCATED_FILE("a file of one node truncated"),
+    ALL_DISKS_FULL("all disks are full, and the leader pauses meanwhile"),
+    ROLLED_BACK("one node started from an earlier copy of its data"),
+    HOSTILE_APPLICATION("an application exhausts a resource"),
     EXCHANGE("one node replaced by a new one while another is cut off");
 
     private final String words;
@@ -33,21 +41,27 @@ enum Fault {
         return words;
     }
 
+    /** Whether the fault lasts long enough, and leaves enough nodes, that applications must sign during it. */
+    boolean requiresSignatures() {
+        return EnumSet.of(FLIPPED_BIT, TRUNCATED_FILE, ROLLED_BACK, HOSTILE_APPLICATION)
+                .contains(this);
+    }
+
     /** Injects the fault, then undoes it. */
     void inject(ChaosCluster cluster, Random random) {
         int leader = cluster.leader();
         List<Integer> others =
                 cluster.all().stream().filter(node -> node != leader).toList();
         int other = others.get(random.nextInt(others.size()));
+        int any = random.nextBoolean() ? leader : other;
         Duration time = Duration.ofMillis(1_000 + random.nextInt(8_000));
         switch (this) {
             case KILL_LEADER -> killAndStart(cluster, leader, time);
             case KILL_FOLLOWER -> killAndStart(cluster, other, time);
             case KILL_BEFORE_COMMIT -> {
-                int node = random.nextBoolean() ? leader : other;
-                killBeforeCommit(cluster, node);
+                killBeforeCommit(cluster, any);
                 ChaosCluster.sleep(time);
-                cluster.startNode(node);
+                cluster.startNode(any);
             }
             case SECOND_KILL -> {
                 killAndStart(cluster, leader, time);
@@ -60,11 +74,7 @@ enum Fault {
                 cluster.all().forEach(cluster::kill);
                 cluster.all().forEach(cluster::startNode);
             }
-            case PAUSE_LEADER -> {
-                cluster.pause(leader);
-                ChaosCluster.sleep(time);
-                cluster.wake(leader);
-            }
+            case PAUSE_LEADER -> pause(cluster, leader, time);
             case ISOLATE_LEADER -> {
                 cluster.network().isolate(leader);
                 healAfter(cluster, time);
@@ -105,17 +115,42 @@ enum Fault {
             }
             case DISK_LOST -> {
                 cluster.kill(other);
-                cluster.wipe(other);
+                cluster.disks().wipe(other);
                 cluster.startNode(other);
+            }
+            case FLIPPED_BIT -> {
+                cluster.pause(any);
+                cluster.disks().flipBit(any, random);
+                cluster.wake(any);
+                ChaosCluster.sleep(time);
+                // A start reads every file, which saves the wait for the next scrub.
+                killAndStart(cluster, any, Duration.ZERO);
+            }
+            case TRUNCATED_FILE -> {
+                cluster.kill(any);
+                cluster.disks().truncate(any, random);
+                cluster.startNode(any);
+            }
+            case ALL_DISKS_FULL -> {
+                cluster.all().forEach(each -> cluster.words(each).diskIsFull(true));
+                ChaosCluster.sleep(time);
+                pause(cluster, leader, Duration.ofSeconds(3));
+                cluster.all().forEach(each -> cluster.words(each).diskIsFull(false));
+            }
+            case ROLLED_BACK -> rollBack(cluster, any, time);
+            case HOSTILE_APPLICATION -> {
+                cluster.clients().hoard(any);
+                assertThat(cluster.all())
+                        .as("nodes that survive a hostile application")
+                        .allMatch(cluster::runs);
             }
             case EXCHANGE -> {
                 int joining = cluster.prepareNode();
-                int cutOff = random.nextBoolean() ? leader : other;
                 List<Integer> rest =
-                        cluster.all().stream().filter(node -> node != cutOff).toList();
+                        cluster.all().stream().filter(node -> node != any).toList();
                 int leaving = rest.get(random.nextInt(rest.size()));
                 int staying = rest.get(rest.indexOf(leaving) == 0 ? 1 : 0);
-                cluster.network().isolate(cutOff);
+                cluster.network().isolate(any);
                 cluster.replace(leaving, joining, staying);
                 cluster.network().heal();
             }
@@ -128,6 +163,23 @@ enum Fault {
         ChaosCluster.sleep(Duration.ofMillis(100));
         cluster.kill(node);
         cluster.network().heal();
+    }
+
+    /** Like the snapshot of a virtual machine's disk, the copy is taken while the node runs. */
+    private static void rollBack(ChaosCluster cluster, int node, Duration age) {
+        cluster.pause(node);
+        cluster.disks().copy(node);
+        cluster.wake(node);
+        ChaosCluster.sleep(age);
+        cluster.kill(node);
+        cluster.disks().restoreCopy(node);
+        cluster.startNode(node);
+    }
+
+    private static void pause(ChaosCluster cluster, int node, Duration time) {
+        cluster.pause(node);
+        ChaosCluster.sleep(time);
+        cluster.wake(node);
     }
 
     private static void killAndStart(ChaosCluster cluster, int node, Duration after) {
