@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -72,19 +73,14 @@ final class Disks {
 
     private void damage(int node, Map<String, Integer> counts, Random random, Damage damage) {
         try {
-            Map<String, List<Path>> kinds = filesByKind(data.apply(node));
-            int fewest = kinds.keySet().stream()
-                    .map(kind -> counts.getOrDefault(kind, 0))
-                    .min(Comparator.naturalOrder())
-                    .orElseThrow();
-            String kind = any(
-                    kinds.keySet().stream()
-                            .filter(each -> counts.getOrDefault(each, 0) == fewest)
-                            .toList(),
-                    random);
-            Path path = any(kinds.get(kind), random);
-            counts.merge(kind, 1, Integer::sum);
-            auditRecordsLost |= kind.startsWith(AUDIT);
+            List<Map.Entry<String, List<Path>>> kinds =
+                    new ArrayList<>(filesByKind(data.apply(node)).entrySet());
+            Collections.shuffle(kinds, random);
+            Map.Entry<String, List<Path>> kind =
+                    Collections.min(kinds, Comparator.comparing(each -> counts.getOrDefault(each.getKey(), 0)));
+            Path path = kind.getValue().get(random.nextInt(kind.getValue().size()));
+            counts.merge(kind.getKey(), 1, Integer::sum);
+            auditRecordsLost |= kind.getKey().startsWith(AUDIT);
             long position = random.nextLong(usedBytes(path));
             System.out.printf("  n%d: %s, at byte %d%n", node, data.apply(node).relativize(path), position);
             try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -93,10 +89,6 @@ final class Disks {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static <T> T any(List<T> choices, Random random) {
-        return choices.get(random.nextInt(choices.size()));
     }
 
     /** Without the zeros that are allocated in advance, where damage would rarely matter. At least 1. */
