@@ -62,12 +62,12 @@ setup_program() {
         "-Dcraton.installation=$repo" "-Dcraton.command=$command_name" io.craton.hsm.ops.setup.SetupMain "$@"
 }
 
-# Sets the array "node_command" to the command that runs a node, without its arguments.
+# Sets the array "node_command" to the command that runs a node, without its arguments. "$@" are further JVM flags.
 prepare_node() {
     find_java
     set_class_path node
     # shellcheck disable=SC2046,SC2206 # words on purpose
-    node_command=("$java" "${base_flags[@]}" "${node_flags[@]}" ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"}
+    node_command=("$java" "${base_flags[@]}" "${node_flags[@]}" "$@" ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"}
         $(aot_flags "$aot_cache" "${AOT_CACHE_OUTPUT:-}") ${CRATON_NODE_JAVA_OPTS:-}
         "-Dcraton.backends-directory=$backends_directory" io.craton.hsm.ops.Main node)
 }

@@ -63,6 +63,18 @@ await_gone() {
     done
 }
 
+# Prints the heap of a node that shares this machine or container with others: a twelfth of the memory, so that five
+# nodes leave half of it, but at least 512 MiB.
+local_heap_megabytes() {
+    local megabytes limit
+    megabytes=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
+    limit=$(cat /sys/fs/cgroup/memory.max 2>/dev/null || true)
+    if [[ $limit =~ ^[0-9]+$ ]] && ((limit >> 20 < megabytes)); then
+        megabytes=$((limit >> 20))
+    fi
+    echo $((megabytes / 12 > 512 ? megabytes / 12 : 512))
+}
+
 # Starts node $1 in the background, in a new session, with its output redirected to its log.
 start_process() {
     local dir=$home/$1 log=$home/$1/log/node.log
@@ -79,7 +91,7 @@ start_process() {
         await_gone "$before" || true
     fi
     rm -f "$dir/pid"
-    prepare_node
+    prepare_node "-Xmx$(local_heap_megabytes)m"
     # The node must not inherit this script's locks.
     setsid nohup bash -c 'ulimit -c 0 && echo $$ >"$0" && exec "$@"' "$dir/pid" "${node_command[@]}" --config "$dir/node.conf" \
         >>"$log" 2>&1 </dev/null 8<&- 9<&- &

@@ -154,6 +154,14 @@ groups:
           summary: "An audit log is filling up: {{ $labels.subject }}"
           description: "Save its records with 'craton-admin audit export --confirm', or give the log more space."
           runbook: docs/operate/alerts/audit-log-filling.md
+      - alert: CratonMemoryLow
+        expr: craton:alert_start_timestamp_seconds:min{id="memory-low"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Memory is low: {{ $labels.subject }}"
+          description: "Find the application that fills the budget, or give every node more memory."
+          runbook: docs/operate/alerts/memory-low.md
       - alert: CratonCertificateExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="certificate-expiring"}
         for: 5m

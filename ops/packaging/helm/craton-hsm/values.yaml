@@ -84,14 +84,15 @@ extraConfig: ""
 extraVolumes: []
 extraVolumeMounts: []
 
-# Further JVM flags. If you raise -Xmx, raise the memory below by the same amount.
+# Further JVM flags.
 javaOptions: []
 
-# 512 MiB of heap, 256 MiB of direct buffers, and room for classes, RocksDB and "kubectl exec".
+# Half of the memory limit is the heap, which determines how much tokens and sessions can hold. The
+# rest is for direct buffers, classes, RocksDB and "kubectl exec". Give a node at least 2Gi.
 # No CPU limit: a throttled leader loses its leadership.
 resources:
-  requests: {cpu: "1", memory: 1536Mi}
-  limits: {memory: 1536Mi}
+  requests: {cpu: "1", memory: 2Gi}
+  limits: {memory: 2Gi}
 
 # Kubernetes does not allow changes to these settings after the installation.
 persistence:

@@ -12,6 +12,11 @@ record GatedOperation(ModuleGate gate, PartialOperation operation) implements Pa
     }
 
     @Override
+    public long bufferBytesAfter(int inputBytes) {
+        return operation.bufferBytesAfter(inputBytes);
+    }
+
+    @Override
     public Outcome<byte[]> finish() {
         return step(operation::finish);
     }

@@ -44,7 +44,7 @@ final class Connection implements Runnable {
     /** Caps the deadline that a client may request. Generating the largest keys takes minutes on a busy node. */
     private static final long MAX_DEADLINE_MILLIS = 600_000;
 
-    /** A reply buffer that has grown beyond this size is discarded after use. */
+    /** A reply buffer that has grown beyond this size is discarded after use. Only the excess is charged. */
     private static final int KEPT_REPLY_BYTES = 64 * 1024;
 
     private final ClientConnection client;
@@ -248,9 +248,8 @@ final class Connection implements Runnable {
                 service.end(Objects.requireNonNull(application));
                 return false;
             }
-            WireResult answer = isUsable ? service.forClient(answer(header, request)) : GatewayService.RETRY;
-            log.answered(request, answer);
-            send(header, answer, sender);
+            encodeReply(header, request, isUsable, frames);
+            flush(sender);
             service.counters().requests.increment();
             return true;
         } catch (MalformedFrameException e) {
@@ -259,6 +258,19 @@ final class Connection implements Runnable {
             return false;
         } finally {
             frames.done();
+        }
+    }
+
+    /** Leaves only the encoded reply in memory, because the client may take long to read it. */
+    private void encodeReply(RequestHeader header, Request request, boolean isUsable, FrameReader frames)
+            throws IOException {
+        WireResult answer = isUsable ? service.forClient(answer(header, request)) : GatewayService.RETRY;
+        log.answered(request, answer);
+        encode(header, answer);
+        if (!frames.reserveReply(out.length() - KEPT_REPLY_BYTES)) {
+            out.wipe();
+            out = new WireWriter();
+            encode(header, service.refused(admitted().quota(), Ckr.DEVICE_MEMORY, "request memory"));
         }
     }
 
@@ -322,6 +334,11 @@ final class Connection implements Runnable {
     }
 
     private void send(RequestHeader to, WireResult answer, FrameSender sender) throws IOException {
+        encode(to, answer);
+        flush(sender);
+    }
+
+    private void encode(RequestHeader to, WireResult answer) {
         progress.enter(Progress.Phase.WRITING);
         StageClock.pass(StageClock.Stage.ANSWERED);
         try {
@@ -342,6 +359,9 @@ final class Connection implements Runnable {
             answer.wipe();
         }
         StageClock.pass(StageClock.Stage.ENCODED);
+    }
+
+    private void flush(FrameSender sender) throws IOException {
         sender.send(out);
         StageClock.pass(StageClock.Stage.SENT);
         if (out.array().length > KEPT_REPLY_BYTES) {

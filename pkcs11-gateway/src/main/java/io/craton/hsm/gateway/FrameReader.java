@@ -136,6 +136,21 @@ final class FrameReader {
         return overQuota;
     }
 
+    /**
+     * Raises the reservation of the current frame to the size of its reply, which stays in memory until the client has
+     * read it. Returns false if there is no room.
+     */
+    boolean reserveReply(int bytes) {
+        if (bytes <= reservedBytes) {
+            return true;
+        }
+        if (quota == null || !quota.tryReserve(bytes - reservedBytes)) {
+            return false;
+        }
+        reservedBytes = bytes;
+        return true;
+    }
+
     byte[] frame() {
         return frame;
     }

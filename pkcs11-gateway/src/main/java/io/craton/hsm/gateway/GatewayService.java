@@ -55,7 +55,7 @@ final class GatewayService {
         this.applications = new Applications(settings.goneGrace());
         this.dispatcher = new RequestDispatcher(hsm, counters.deadlinesMissed, counters.requestsFailed);
         this.handshakes = new HandshakeHandler(hsm, settings);
-        this.quotas = new Quotas(settings.limits());
+        this.quotas = new Quotas(settings.limits(), hsm.requestMemory());
         this.gateways = gateways;
     }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.gateway;
 
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.application.ResourceLimits;
+import io.craton.hsm.core.memory.MemoryBudget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -19,9 +20,11 @@ final class Quotas {
     }
 
     private final ApplicationLimits limits;
+    private final MemoryBudget requests;
     private final Map<Peer, Usage> present = new HashMap<>();
 
-    Quotas(ApplicationLimits limits) {
+    Quotas(ApplicationLimits limits, MemoryBudget requests) {
+        this.requests = requests;
         this.limits = limits;
     }
 
@@ -30,7 +33,7 @@ final class Quotas {
      */
     synchronized Optional<Quota> connect(Peer peer, ResourceLimits own) {
         Peer owner = owner(peer);
-        Usage usage = present.computeIfAbsent(owner, _ -> new Usage(new Quota(owner, limits)));
+        Usage usage = present.computeIfAbsent(owner, _ -> new Usage(new Quota(owner, limits, requests)));
         usage.quota.limitTo(own);
         if (usage.connections >= usage.quota.maxConnections()) {
             return Optional.empty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.gateway.wire.MalformedFrameException;
 import io.craton.hsm.gateway.wire.RequestHeader;
 import io.craton.hsm.gateway.wire.Wire;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class FrameReaderTest {
     private static FrameReader reader(byte[] stream) {
         FrameReader reader = readerOfStranger(stream);
-        reader.chargeTo(new Quota(new Peer.LocalUser(1000), ApplicationLimits.DEFAULT));
+        reader.chargeTo(
+                new Quota(new Peer.LocalUser(1000), ApplicationLimits.DEFAULT, new MemoryBudget(() -> 1L << 30)));
         return reader;
     }
 

@@ -3,18 +3,22 @@ package io.craton.hsm.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.gateway.wire.Cka;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Frames;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.RequestHeader;
+import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.gateway.wire.WireWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -83,6 +87,38 @@ class GatewayLimitsIT {
             await().until(() -> gateway.metrics().connectionsOpen() == 1);
             assertThat(codeOfLongPing(two)).isEqualTo(Ckr.OK);
         }
+    }
+
+    @Test
+    void aLongReplyThatIsNotReadCountsAgainstItsApplication() throws IOException, GatewayStartException {
+        try (RunningGateway gateway = gateway(10, 10);
+                GatewayClient one = gateway.client();
+                GatewayClient two = gateway.client()) {
+            Request stalled = longRead(one);
+            Request other = longRead(two);
+            WireWriter out = new WireWriter();
+            Frames.write(out, new RequestHeader(stalled.type(), 0, 9, 9, 5_000), stalled);
+            one.send(out.copy());
+
+            await().until(() -> gateway.hsm.requestMemory().use().usedBytes() > 0);
+            assertThat(two.code(other)).isEqualTo(Ckr.DEVICE_MEMORY);
+
+            assertThat(one.receive().header().code()).isEqualTo(Ckr.OK);
+            await().until(() -> two.code(other) == Ckr.OK);
+        }
+    }
+
+    /** A short request whose reply has almost the maximum size. */
+    private static Request longRead(GatewayClient client) throws IOException {
+        long session = client.get(new Request.OpenSession(0, true), Reply.OpenSession.class)
+                .session();
+        List<Wire.Attribute> template = List.of(
+                new Wire.Attribute(Cka.CLASS, Slice.of(new byte[Long.BYTES])),
+                new Wire.Attribute(Cka.VALUE, Slice.of(new byte[65_536])));
+        long object = client.get(new Request.CreateObject(session, template), Reply.CreateObject.class)
+                .object();
+        return new Request.GetAttributes(
+                session, object, LongStream.generate(() -> Cka.VALUE).limit(16).toArray());
     }
 
     private static long codeOfLongPing(GatewayClient client) throws IOException {

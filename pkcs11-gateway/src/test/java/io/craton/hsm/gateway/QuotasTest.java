@@ -7,11 +7,28 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.gateway.wire.Wire;
 import org.junit.jupiter.api.Test;
 
 class QuotasTest {
-    private final Quotas quotas = new Quotas(new ApplicationLimits(2, 3, Wire.MAX_FRAME_BYTES));
+    private final Quotas quotas =
+            new Quotas(new ApplicationLimits(2, 3, Wire.MAX_FRAME_BYTES), new MemoryBudget(() -> 1L << 30));
+
+    @Test
+    void theRequestsOfOneApplicationLeaveRoomInTheBudgetOfTheNode() {
+        MemoryBudget budget = new MemoryBudget(() -> 4_000L * Quota.HEAP_PER_BYTE);
+        Quota greedy = new Quota(new Peer.LocalUser(33), ApplicationLimits.DEFAULT, budget);
+        Quota other = new Quota(new Peer.LocalUser(34), ApplicationLimits.DEFAULT, budget);
+
+        assertThat(greedy.tryReserve(3_000)).isTrue();
+        assertThat(greedy.tryReserve(1)).isFalse();
+        assertThat(other.tryReserve(750)).isTrue();
+
+        greedy.release(3_000);
+        other.release(750);
+        assertThat(budget.use().usedBytes()).isZero();
+    }
 
     @Test
     void anApplicationAtItsConnectionLimitDoesNotAffectOthers() {

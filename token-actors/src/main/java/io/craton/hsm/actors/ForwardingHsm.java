@@ -7,6 +7,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.mechanism.ServiceIndicator;
+import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,11 @@ public abstract class ForwardingHsm implements HsmService {
     @Override
     public SecretStore secrets() {
         return next.secrets();
+    }
+
+    @Override
+    public MemoryBudget requestMemory() {
+        return next.requestMemory();
     }
 
     @Override

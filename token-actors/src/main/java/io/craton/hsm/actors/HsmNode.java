@@ -11,6 +11,7 @@ import io.craton.hsm.actors.edge.Edge;
 import io.craton.hsm.actors.edge.ResealingService;
 import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.actors.edge.TokenClient;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.shard.RouterLimits;
 import io.craton.hsm.actors.shard.Shards;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -84,6 +85,7 @@ public final class HsmNode implements AutoCloseable {
             CryptoModule crypto,
             ClusterKey clusterKey,
             LoginSecrets secrets,
+            NodeMemory memory,
             int slots,
             int cryptoThreads,
             int pinIterations,
@@ -103,6 +105,7 @@ public final class HsmNode implements AutoCloseable {
                 dispatcher,
                 endedSessions,
                 loginSecrets,
+                memory,
                 system.settings()::names,
                 system.actorsNamed(Edge.ACTOR_NAME),
                 system::keyPolicy,
@@ -125,6 +128,7 @@ public final class HsmNode implements AutoCloseable {
                 crypto,
                 clusterKey,
                 dispatcher,
+                memory,
                 slots,
                 minority,
                 time,

@@ -8,6 +8,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.mechanism.ServiceIndicator;
+import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,9 @@ public interface HsmService {
 
     /** The store for the secrets of requests. */
     SecretStore secrets();
+
+    /** The budget for the requests and replies that callers hold in memory. */
+    MemoryBudget requestMemory();
 
     int slots();
 

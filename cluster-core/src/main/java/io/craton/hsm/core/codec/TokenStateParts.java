@@ -1,7 +1,6 @@
 package io.craton.hsm.core.codec;
 
 import com.google.protobuf.CodedInputStream;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.StoredObject;
@@ -101,9 +100,7 @@ public final class TokenStateParts {
         List<List<StoredObject>> parts = new ArrayList<>();
         int room = 0;
         for (StoredObject object : objects) {
-            int bytes = OVERHEAD_BYTES
-                    + object.attributes().length()
-                    + object.material().map(Octets::length).orElse(0);
+            int bytes = OVERHEAD_BYTES + object.bytes();
             if (bytes > room) {
                 parts.add(new ArrayList<>());
                 room = PART_BYTES;

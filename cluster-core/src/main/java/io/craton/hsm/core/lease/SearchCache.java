@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * The holder's side of search leases (ADR 17): the results of searches on one token, and the lease under which a node
@@ -22,6 +23,9 @@ public final class SearchCache {
 
     /** Searches with a longer encoded template are not cached, to bound memory. */
     static final int MAX_TEMPLATE_BYTES = 512;
+
+    /** The heap of a search with the longest template and result. */
+    static final int ENTRY_BYTES = 1536;
 
     private static final long DURATION_NANOS = LeaseTerms.SEARCH_DURATION.toNanos();
     private static final long RENEWAL_NANOS = LeaseTerms.SEARCH_RENEWAL.toNanos();
@@ -41,12 +45,15 @@ public final class SearchCache {
     /** In the order of their last use. All results belong to {@link #term} and {@link #version}. */
     private final SequencedMap<Search, Entry> entries = new LinkedHashMap<>();
 
+    private final LongPredicate hasRoom;
     private long term;
     private long version;
     private long validUntilNanos;
     private long renewAtNanos;
 
-    public SearchCache(long nowNanos) {
+    /** @param hasRoom told of each new size in bytes; the oldest searches are dropped until it accepts one */
+    public SearchCache(long nowNanos, LongPredicate hasRoom) {
+        this.hasRoom = hasRoom;
         this.validUntilNanos = nowNanos;
         this.renewAtNanos = nowNanos;
     }
@@ -121,6 +128,7 @@ public final class SearchCache {
     /** Drops all searches. */
     public synchronized void clear() {
         entries.clear();
+        makeRoom();
     }
 
     private boolean isLeased(long nowNanos) {
@@ -141,7 +149,12 @@ public final class SearchCache {
 
     private void keep(Search search, Entry entry) {
         entries.putLast(search, entry);
-        if (entries.size() > MAX_SEARCHES) {
+        makeRoom();
+    }
+
+    private void makeRoom() {
+        while ((entries.size() > MAX_SEARCHES || !hasRoom.test((long) entries.size() * ENTRY_BYTES))
+                && !entries.isEmpty()) {
             entries.pollFirstEntry();
         }
     }

@@ -159,6 +159,13 @@ public final class SearchLedger {
         released.forEach(it -> it.again().run());
     }
 
+    /** The number of topics that are tracked for all nodes together. */
+    public int topics() {
+        return holders.values().stream()
+                .mapToInt(holder -> holder.topics.size())
+                .sum();
+    }
+
     public boolean holdsChanges() {
         return !held.isEmpty();
     }

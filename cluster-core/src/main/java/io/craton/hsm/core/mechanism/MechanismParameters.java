@@ -138,6 +138,16 @@ public sealed interface MechanismParameters {
         return List.of();
     }
 
+    /** The size of the additional data or label. The other parameters of multi-part operations are short. */
+    default int additionalBytes() {
+        return switch (this) {
+            case Gcm it -> it.aad().length();
+            case Ccm it -> it.aad().length();
+            case Oaep it -> it.label().length();
+            case MechanismParameters other -> 0;
+        };
+    }
+
     /**
      * CK_EDDSA_PARAMS. Ed25519 with an empty context differs from Ed25519 without parameters (RFC 8032, section 5.1).
      */

@@ -7,7 +7,10 @@ import java.util.Set;
 
 /** A public attribute value, of the kind that its {@link AttributeType} requires. */
 public sealed interface AttributeValue {
-    record Flag(boolean value) implements AttributeValue {}
+    record Flag(boolean value) implements AttributeValue {
+        private static final Flag TRUE = new Flag(true);
+        private static final Flag FALSE = new Flag(false);
+    }
 
     /** An unsigned number. */
     record Number(long value) implements AttributeValue {}
@@ -46,7 +49,7 @@ public sealed interface AttributeValue {
     AttributeValue NO_MECHANISM = new Unavailable();
 
     static AttributeValue of(boolean value) {
-        return new Flag(value);
+        return value ? Flag.TRUE : Flag.FALSE;
     }
 
     static AttributeValue of(long value) {

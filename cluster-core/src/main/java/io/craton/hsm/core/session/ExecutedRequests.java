@@ -18,6 +18,10 @@ final class ExecutedRequests {
         this.floor = executed.size() >= SessionLimits.MAX_RESULTS ? executed.first() : 0;
     }
 
+    int size() {
+        return executed.size();
+    }
+
     boolean isCertainlyNew(long sequence) {
         return sequence >= floor && !executed.contains(sequence);
     }

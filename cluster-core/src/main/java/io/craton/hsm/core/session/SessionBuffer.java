@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,12 @@ public final class SessionBuffer {
     /** An upper bound of what the encoding and the seal add to an event, and to each object in it. */
     private static final int OVERHEAD_BYTES = 160;
 
+    /** The heap for a recorded result, the number of an executed request, and the state after a waiting change. */
+    private static final int RESULT_BYTES = 256;
+
+    private static final int NUMBER_BYTES = 64;
+    private static final int CHANGE_BYTES = 1024;
+
     private final Consumer<List<StoredObject>> whenChanged;
     private final ExecutedRequests executed;
     private final Deque<Change> changes = new ArrayDeque<>();
@@ -36,6 +44,7 @@ public final class SessionBuffer {
 
     private SessionState committed;
     private SessionState state;
+    private SessionSize size;
     private long committedChanges;
     private long bytes;
     private int openReceipts;
@@ -97,6 +106,7 @@ public final class SessionBuffer {
     public SessionBuffer(SessionState committed, Consumer<List<StoredObject>> whenChanged) {
         this.committed = committed;
         this.state = committed;
+        this.size = SessionSize.of(committed);
         this.whenChanged = whenChanged;
         this.executed = new ExecutedRequests(committed);
     }
@@ -104,6 +114,15 @@ public final class SessionBuffer {
     /** The state with all changes, whether committed or not. */
     public SessionState state() {
         return state;
+    }
+
+    /** The memory that this copy takes. */
+    public Footprint footprint() {
+        return Footprint.SESSION
+                .plus(size.footprint())
+                .plus(Footprint.ofHeap((long) state.results().size() * RESULT_BYTES
+                        + (long) executed.size() * NUMBER_BYTES
+                        + (long) changes.size() * CHANGE_BYTES));
     }
 
     public CommittedVersion committedVersion() {
@@ -162,8 +181,13 @@ public final class SessionBuffer {
         return true;
     }
 
-    /** Decides a command and applies it at once. */
+    /** Decides a command and applies it at once, however much memory that takes. */
     public Answer execute(SessionCommand command, Caller caller) {
+        return execute(command, caller, _ -> true);
+    }
+
+    /** @param hasRoom whether the copy may grow to a footprint; asked only for new or enlarged objects */
+    public Answer execute(SessionCommand command, Caller caller, Predicate<Footprint> hasRoom) {
         if (state.isAheadOf(caller.moves())) {
             // Its change would void the receipts that the application is about to present.
             return new Answer(Outcome.refused(Fault.NO_MAJORITY), false, Optional.empty(), false);
@@ -176,8 +200,20 @@ public final class SessionBuffer {
             case Decision.Repeated<SessionEvent>(Result result, boolean _) ->
                 new Answer(Outcome.done(result), true, Optional.empty(), true);
             case Decision.Accepted<SessionEvent>(List<SessionEvent> events, Result result) ->
-                accepted(command, events, Outcome.done(result), caller);
+                events.stream().allMatch(event -> fits(event, hasRoom))
+                        ? accepted(command, events, Outcome.done(result), caller)
+                        : Answer.afterCommit(Outcome.refused(Fault.DEVICE_MEMORY));
         };
+    }
+
+    private boolean fits(SessionEvent event, Predicate<Footprint> hasRoom) {
+        SessionSize next = size;
+        for (StoredObject object : SessionMachine.stored(event)) {
+            next = next.replacing(state.object(object.handle()), Optional.of(object));
+        }
+        return next.storedBytes() <= size.storedBytes()
+                || next.storedBytes() <= SessionLimits.MAX_BYTES
+                        && hasRoom.test(footprint().minus(size.footprint()).plus(next.footprint()));
     }
 
     private Answer accepted(SessionCommand command, List<SessionEvent> events, Outcome<Result> done, Caller caller) {
@@ -213,12 +249,12 @@ public final class SessionBuffer {
 
     /** The next copy relies on these bounds: it skips that many numbers, and has room for any subset of the receipts. */
     private boolean fitsReceipt(SessionEvent event, SessionState after) {
-        int size = bytesOf(event);
+        int eventBytes = bytesOf(event);
         return isIssuing(committed)
                 && numbersInUse(after) <= SessionLimits.MAX_OPEN_RECEIPTS
                 && after.objects().size() + changes.size() <= SessionLimits.MAX_OBJECTS
-                && size <= SessionLimits.MAX_RECEIPT_BYTES
-                && bytes + size <= SessionLimits.MAX_OPEN_BYTES;
+                && eventBytes <= SessionLimits.MAX_RECEIPT_BYTES
+                && bytes + eventBytes <= SessionLimits.MAX_OPEN_BYTES;
     }
 
     private static boolean isIssuing(SessionState of) {
@@ -299,6 +335,11 @@ public final class SessionBuffer {
 
     private void append(Change change) {
         changes.add(change);
+        change.touched().stream()
+                .map(StoredObject::handle)
+                .distinct()
+                .forEach(object -> size =
+                        size.replacing(state.object(object), change.after().object(object)));
         state = change.after();
         bytes += change.bytes();
         openReceipts += change.hasReceipt() ? 1 : 0;
@@ -306,13 +347,10 @@ public final class SessionBuffer {
     }
 
     private static int bytesOf(SessionEvent event) {
-        int size = OVERHEAD_BYTES;
-        for (StoredObject object : SessionMachine.stored(event)) {
-            size += OVERHEAD_BYTES
-                    + object.attributes().length()
-                    + object.material().map(Octets::length).orElse(0);
-        }
-        return size;
+        return OVERHEAD_BYTES
+                + SessionMachine.stored(event).stream()
+                        .mapToInt(object -> OVERHEAD_BYTES + object.bytes())
+                        .sum();
     }
 
     /** The events to write next, or none. The same until {@link #written} is called. */
@@ -328,11 +366,12 @@ public final class SessionBuffer {
         List<SessionEvent> events = new ArrayList<>();
         SessionState after = committed;
         int count = 0;
-        long size = 0;
+        long writeBytes = 0;
         for (Change change : changes) {
-            size += change.bytes();
+            writeBytes += change.bytes();
             if (count > 0
-                    && (size > SessionLimits.MAX_OPEN_BYTES || change.event().isEmpty() != isMerged)) {
+                    && (writeBytes > SessionLimits.MAX_OPEN_BYTES
+                            || change.event().isEmpty() != isMerged)) {
                 break;
             }
             change.event().ifPresent(events::add);

@@ -4,6 +4,9 @@ package io.craton.hsm.core.session;
 public final class SessionLimits {
     public static final int MAX_OBJECTS = 4_096;
 
+    /** The stored size of all objects. A snapshot of a session is written whole, which takes several times as much. */
+    public static final int MAX_BYTES = 8 * 1024 * 1024;
+
     /** Handles of one session's objects are never reused, and a handle has 24 bits for them. A session that uses
      * receipts continues with wide handles; see {@code ObjectHandle}. */
     public static final long MAX_OBJECTS_EVER = (1L << 24) - 1;

@@ -13,4 +13,9 @@ import java.util.Optional;
  * @param material key material, always sealed; empty if there is none
  */
 public record StoredObject(
-        ObjectHandle handle, Octets uid, boolean isPrivate, Octets attributes, Optional<Octets> material) {}
+        ObjectHandle handle, Octets uid, boolean isPrivate, Octets attributes, Optional<Octets> material) {
+    /** The size of the attributes and the key material. */
+    public int bytes() {
+        return attributes.length() + material.map(Octets::length).orElse(0);
+    }
+}

@@ -29,6 +29,7 @@ public final class TokenLimits {
     public static final int MAX_LABEL_BYTES = 32;
 
     public static final int MAX_SESSIONS = 16_384;
+    /** A token usually reaches its memory budget first. */
     public static final int MAX_OBJECTS = 250_000;
 
     /** Maximum number of objects that one request creates. A key pair counts as two. */
@@ -36,6 +37,9 @@ public final class TokenLimits {
 
     /** Processes that may hold sessions at once. */
     public static final int MAX_APPLICATIONS = 4_096;
+
+    /** The fraction of a token's sessions and processes that no single owner can take from the others. */
+    static final int RESERVED_DIVISOR = 16;
 
     /** Results kept for the retries of one application. A client has far fewer requests in flight. */
     public static final int MAX_RESULTS_PER_APPLICATION = 512;

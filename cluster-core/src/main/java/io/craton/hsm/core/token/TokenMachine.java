@@ -287,9 +287,7 @@ public final class TokenMachine {
         if (state.identity().isEmpty()) {
             return Decision.refused(Fault.TOKEN_NOT_INITIALIZED);
         }
-        if (state.sessionCount() >= TokenLimits.MAX_SESSIONS
-                || state.application(it.application()).isEmpty()
-                        && state.applications().size() >= TokenLimits.MAX_APPLICATIONS) {
+        if (!state.hasRoomForSession(it.application())) {
             return Decision.refused(Fault.SESSION_COUNT);
         }
         if (!it.readWrite() && state.login(it.application()).equals(Optional.of(Role.SECURITY_OFFICER))) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.core.token;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -52,8 +51,7 @@ public record TokenPart(
         int bytes = 0;
         for (StoredObject object :
                 token.objects().values().stream().filter(included).toList()) {
-            int size = object.attributes().length()
-                    + object.material().map(Octets::length).orElse(0);
+            int size = object.bytes();
             if (some.size() == MAX_OBJECTS || (bytes + size > MAX_BYTES && !some.isEmpty())) {
                 parts.add(select(token, some, List.of()));
                 some.clear();

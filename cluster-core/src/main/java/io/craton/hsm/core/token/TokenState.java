@@ -3,11 +3,13 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.UsageLedger;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.pcollections.PSortedMap;
@@ -125,6 +127,23 @@ public record TokenState(
         return applications.values().stream()
                 .mapToInt(app -> app.sessions().size())
                 .sum();
+    }
+
+    /** Whether the process may open one more session. Its owner cannot take the last sessions and processes. */
+    boolean hasRoomForSession(ApplicationId id) {
+        OwnerId owner = id.owner();
+        List<ApplicationState> own = applications.entrySet().stream()
+                .filter(app -> app.getKey().owner().equals(owner))
+                .map(Map.Entry::getValue)
+                .toList();
+        int ownSessions = own.stream().mapToInt(app -> app.sessions().size()).sum();
+        return hasRoom(sessionCount(), ownSessions, TokenLimits.MAX_SESSIONS)
+                && (applications.containsKey(id)
+                        || hasRoom(applications.size(), own.size(), TokenLimits.MAX_APPLICATIONS));
+    }
+
+    private static boolean hasRoom(int all, int own, int limit) {
+        return all < limit && own < limit - limit / TokenLimits.RESERVED_DIVISOR;
     }
 
     public int readWriteSessionCount() {

@@ -25,7 +25,7 @@ class SearchLeaseTest {
 
     private final List<Invalidation> sent = new ArrayList<>();
     private final SearchLedger ledger = new SearchLedger(TERM, 0, false, (_, it) -> sent.add(it));
-    private final SearchCache cache = new SearchCache(0);
+    private final SearchCache cache = new SearchCache(0, _ -> true);
     private int resumed;
 
     private static SearchCache.Search search(long topic) {

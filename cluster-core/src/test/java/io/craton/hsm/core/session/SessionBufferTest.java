@@ -72,6 +72,34 @@ final class SessionBufferTest {
     }
 
     @Test
+    void keepsObjectsUpToTheSizeOfASessionAndRefusesOneMoreByte() {
+        int bytes = 64 * 1024;
+        for (int i = 0; i < SessionLimits.MAX_BYTES / bytes; i++) {
+            assertThat(create(1, bytes).outcome().isDone()).isTrue();
+        }
+        commit();
+        assertThat(create(1, 1).outcome()).isEqualTo(Outcome.refused(Fault.DEVICE_MEMORY));
+
+        destroyNewest();
+        assertThat(create(1, bytes).outcome().isDone()).isTrue();
+    }
+
+    @Test
+    void answersARepeatedCreationAndDestroysObjectsWithoutAskingForMemory() {
+        SessionCommand creation = creation(++sequence, 1, 100);
+        Answer first = buffer.execute(creation, WAITING, _ -> true);
+
+        assertThat(buffer.execute(creation, WAITING, _ -> false).outcome()).isEqualTo(first.outcome());
+        assertThat(buffer.execute(creation(++sequence, 1, 100), WAITING, _ -> false)
+                        .outcome())
+                .isEqualTo(Outcome.refused(Fault.DEVICE_MEMORY));
+        SessionCommand destruction = new SessionCommand.DestroyObject(
+                new SessionRequest(++sequence), buffer.state().objects().lastKey());
+        assertThat(buffer.execute(destruction, WAITING, _ -> false).outcome().isDone())
+                .isTrue();
+    }
+
+    @Test
     void writesPlainEventsUntilAClientAcceptsAReceipt() {
         assertThat(buffer.execute(creation(1, 1, 1), WAITING).needsCommit()).isTrue();
         create(1, 1);
@@ -111,7 +139,7 @@ final class SessionBufferTest {
         long lastVersion = 0;
         for (int i = 0; i < SessionLimits.MAX_OPEN_RECEIPTS / 2; i++) {
             assertThat(buffer.isHalfFull()).isEqualTo(4 * i >= SessionLimits.MAX_OPEN_RECEIPTS);
-            create(1, 1).receipt().orElseThrow();
+            var _ = create(1, 1).receipt().orElseThrow();
             lastVersion = destroyNewest().receipt().orElseThrow().version();
         }
         assertThat(create(1, 1).needsCommit()).isTrue();
@@ -126,7 +154,7 @@ final class SessionBufferTest {
     void issuesNoHandleBeyondThoseThatTheNextCopySkips() {
         startReceipts();
         for (int i = 0; i < SessionLimits.MAX_OPEN_RECEIPTS / 32; i++) {
-            create(32, 1).receipt().orElseThrow();
+            var _ = create(32, 1).receipt().orElseThrow();
         }
         ObjectHandle last = buffer.state().objects().lastKey();
         assertThat(create(1, 1).receipt()).isEmpty();

@@ -25,7 +25,7 @@ final class SearchHolder {
     SearchHolder(World world, Node node) {
         this.world = world;
         this.node = node;
-        this.cache = new SearchCache(node.clock().nanos());
+        this.cache = new SearchCache(node.clock().nanos(), _ -> true);
     }
 
     void receive(Message.ForSearchHolder message) {

@@ -253,11 +253,16 @@ final class TokenMachineTest {
     @Test
     void opensSessionsUpToTheLimitAndRefusesOneMore() {
         TokenBuilder life = TokenBuilder.ready();
-        for (int i = 0; i < TokenLimits.MAX_SESSIONS; i++) {
+        int ofOneOwner = TokenLimits.MAX_SESSIONS - TokenLimits.MAX_SESSIONS / TokenLimits.RESERVED_DIVISOR;
+        for (int i = 0; i < ofOneOwner; i++) {
             life.evolve(new TokenEvent.SessionOpened(life.next(APP), SessionHandle.of(SLOT, i + 1), true, "node1"));
         }
-        assertThat(life.state().sessionCount()).isEqualTo(TokenLimits.MAX_SESSIONS);
         assertRefused(life, new TokenCommand.OpenSession(life.next(APP), true, "node1"), Fault.SESSION_COUNT);
+        for (int i = ofOneOwner; i < TokenLimits.MAX_SESSIONS; i++) {
+            life.open(OTHER, true);
+        }
+        assertThat(life.state().sessionCount()).isEqualTo(TokenLimits.MAX_SESSIONS);
+        assertRefused(life, new TokenCommand.OpenSession(life.next(OTHER), true, "node1"), Fault.SESSION_COUNT);
         life.done(new TokenCommand.CloseSession(life.next(APP), FIRST));
         assertThat(life.open(APP, true).counter()).isEqualTo(TokenLimits.MAX_SESSIONS + 1);
     }

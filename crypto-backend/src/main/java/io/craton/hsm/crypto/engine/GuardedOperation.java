@@ -33,6 +33,12 @@ final class GuardedOperation implements PartialOperation {
     }
 
     @Override
+    public long bufferBytesAfter(int inputBytes) {
+        MultiPartEngine current = stream;
+        return current == null ? 0 : current.bufferBytesAfter(inputBytes);
+    }
+
+    @Override
     public Outcome<byte[]> finish() {
         return step(true, MultiPartEngine::finish);
     }

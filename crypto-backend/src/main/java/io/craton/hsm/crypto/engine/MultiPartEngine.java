@@ -25,6 +25,11 @@ sealed interface MultiPartEngine {
         return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
     }
 
+    /** See {@link PartialOperation#bufferBytesAfter}. */
+    default long bufferBytesAfter(int inputBytes) {
+        return 0;
+    }
+
     /** Wipes any buffered input. */
     default void discard() {}
 
@@ -129,13 +134,20 @@ sealed interface MultiPartEngine {
         }
 
         @Override
+        public long bufferBytesAfter(int inputBytes) {
+            long needed = (long) used + inputBytes;
+            return needed <= buffer.length || needed > maxBytes
+                    ? buffer.length
+                    : Math.max(Math.max(START_BYTES, needed), Math.min(maxBytes, 2L * buffer.length));
+        }
+
+        @Override
         public Outcome<byte[]> update(byte[] data, int offset, int length) {
             if (length > maxBytes - used) {
                 return Outcome.refused(Fault.DATA_LEN_RANGE);
             }
             if (used + length > buffer.length) {
-                int wanted = Math.max(Math.max(START_BYTES, used + length), Math.min(maxBytes, 2 * buffer.length));
-                byte[] larger = Arrays.copyOf(buffer, wanted);
+                byte[] larger = Arrays.copyOf(buffer, (int) bufferBytesAfter(length));
                 Secrets.wipe(buffer);
                 buffer = larger;
             }

@@ -2,6 +2,7 @@ package io.craton.hsm.crypto.engine;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -255,6 +256,10 @@ public final class Operations {
             Operation operation, Mechanism mechanism, MechanismParameters parameters, UsableKey key)
             throws GeneralSecurityException {
         Engine engine = Engine.create(backends, key, mechanism, operation);
+        if (mechanism.algorithm() == Algorithm.AES_GMAC) {
+            // Providers accept its input in parts, but keep all of it, without a limit and without telling.
+            return new MultiPartEngine.Buffering(engine, parameters, maxBufferedBytes);
+        }
         return switch (engine) {
             case Engine.MultiPartSigning signing -> {
                 signing.start(parameters);

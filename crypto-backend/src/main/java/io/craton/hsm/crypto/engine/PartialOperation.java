@@ -14,6 +14,9 @@ public interface PartialOperation extends AutoCloseable {
      */
     Outcome<byte[]> update(byte[] data, int offset, int length);
 
+    /** The memory in which the operation will keep its input after a further part of this length. */
+    long bufferBytesAfter(int inputBytes);
+
     /** Returns the remaining output: the signature, the digest, or the last part of the ciphertext or plaintext. */
     Outcome<byte[]> finish();
 

@@ -7,7 +7,10 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the results of an attribute read (PKCS#11 3.2, section 5.7.5), one per requested type. */
@@ -18,12 +21,12 @@ final class AttributeWriter {
 
     private AttributeWriter() {}
 
-    /** The known types among {@code numbers}, in order. These are requested from the service. */
+    /** The known types among {@code numbers}, in order and each once. These are requested from the service. */
     static List<AttributeType> known(long[] numbers) {
         List<AttributeType> known = new ArrayList<>(numbers.length);
         for (long number : numbers) {
             AttributeType type = ObjectNumbers.attribute(number);
-            if (type != null) {
+            if (type != null && !known.contains(type)) {
                 known.add(type);
             }
         }
@@ -38,10 +41,12 @@ final class AttributeWriter {
      */
     static List<Wire.AttributeResult> results(long[] numbers, List<AttributeAnswer> answers) {
         List<Wire.AttributeResult> results = new ArrayList<>(numbers.length);
-        int next = 0;
+        // Repeated types share one copy of their value.
+        Map<AttributeType, Wire.AttributeResult> byType = new EnumMap<>(AttributeType.class);
+        Iterator<AttributeAnswer> next = answers.iterator();
         for (long number : numbers) {
             @Nullable AttributeType type = ObjectNumbers.attribute(number);
-            results.add(type == null ? INVALID : result(number, answers.get(next++)));
+            results.add(type == null ? INVALID : byType.computeIfAbsent(type, _ -> result(number, next.next())));
         }
         return results;
     }

@@ -205,8 +205,13 @@ final class DataPlane {
             return crypto.begin(operation, use.mechanism(), use.parameters(), null)
                     .flatMap(parts -> session.begin(
                             number,
-                            new ActiveOperation(
-                                    operation, use, Pace.QUICK, new KeyDigest(parts, use.mechanism()), List.of())));
+                            ActiveOperation.of(
+                                    session,
+                                    operation,
+                                    use,
+                                    Pace.QUICK,
+                                    new KeyDigest(parts, use.mechanism()),
+                                    List.of())));
         }
         UsageBudget.Charge charge = limits.charge(call, session.handle().slot(), use.key(), operation);
         return withGrant(
@@ -217,7 +222,8 @@ final class DataPlane {
                 resolved -> begin(call, session.handle(), operation, use, resolved.object(), charge)
                         .flatMap(parts -> session.begin(
                                 number,
-                                new ActiveOperation(
+                                ActiveOperation.of(
+                                        session,
                                         operation,
                                         use,
                                         pace(operation, use),
@@ -259,8 +265,9 @@ final class DataPlane {
             return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
         }
         ActiveOperation begun = operation.get();
-        Outcome<byte[]> result = dispatcher.onCallerThread(
-                call, Pace.QUICK, () -> begun.parts().update(data.array(), data.offset(), data.length()));
+        Outcome<byte[]> result = begun.reserve(data.length())
+                .flatMap(_ -> dispatcher.onCallerThread(
+                        call, Pace.QUICK, () -> begun.parts().update(data.array(), data.offset(), data.length())));
         // A part without output, as in every signature, needs no lease check and so works during an outage.
         boolean silent = result instanceof Outcome.Done<byte[]>(byte[] output) && output.length == 0;
         return silent ? result : released(call, session, begun, result);
@@ -308,6 +315,7 @@ final class DataPlane {
         EdgeObject object = key.resolved().object();
         return ObjectRules.digestible(object.attributes())
                 .flatMap(_ -> checkState(call, session, begun, key))
+                .flatMap(_ -> next.reserve(0))
                 .flatMap(_ -> {
                     if (!session.replaceOperation(number, begun, next)) {
                         return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.MinorityPolicy;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.shard.ShardRouter;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.token.TokenMessage;
@@ -103,6 +104,7 @@ public final class Edge implements AutoCloseable {
             CryptoModule crypto,
             ClusterKey clusterKey,
             CryptoDispatcher dispatcher,
+            NodeMemory memory,
             int slots,
             MinorityPolicy minority,
             ClusterTime time,
@@ -112,7 +114,7 @@ public final class Edge implements AutoCloseable {
         Sealer kept = clusterKey.sealer(Purpose.OBJECT);
         String incarnation = consensus.self() + "/" + randomName(crypto);
         List<EdgeToken> tokens = IntStream.range(0, slots)
-                .mapToObj(slot -> new EdgeToken(new SlotId(slot), transit))
+                .mapToObj(slot -> new EdgeToken(new SlotId(slot), transit, memory))
                 .toList();
         TokenClient client = new TokenClient(consensus, router);
         Residencies residencies = new Residencies(
@@ -171,6 +173,7 @@ public final class Edge implements AutoCloseable {
                 new TlsKeyDerivation(access, data, factory, transport, crypto),
                 new KeyEncapsulation(access, data, factory, crypto, system::keyPolicy),
                 loans,
+                memory.requests(),
                 slots,
                 isOperational);
         KeyUseCollector keyUses =

@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
@@ -41,6 +42,7 @@ final class EdgeObject implements AutoCloseable {
     private final List<ObjectHandle> originals;
     private final boolean isAlwaysActive;
     private final KeyLimits limits;
+    private final Footprint footprint;
     private @Nullable Outcome<UsableKey> loaded;
     private volatile @Nullable EncryptionAllowance allowance;
     private volatile @Nullable Octets fingerprint;
@@ -58,6 +60,7 @@ final class EdgeObject implements AutoCloseable {
         this.originals = KeyCopies.originals(attributes);
         this.isAlwaysActive = validity.equals(KeyValidity.UNRESTRICTED) && originals.isEmpty();
         this.limits = KeyLimits.of(attributes);
+        this.footprint = Footprint.of(attributes, sealedMaterial);
     }
 
     Octets uid() {
@@ -66,6 +69,10 @@ final class EdgeObject implements AutoCloseable {
 
     Attributes attributes() {
         return attributes;
+    }
+
+    Footprint footprint() {
+        return footprint;
     }
 
     ObjectName name() {

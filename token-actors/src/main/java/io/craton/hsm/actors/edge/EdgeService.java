@@ -19,6 +19,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.mechanism.ServiceIndicator;
+import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.crypto.CryptoModule;
@@ -45,6 +46,7 @@ final class EdgeService implements HsmService {
     private final TlsKeyDerivation tls;
     private final KeyEncapsulation encapsulation;
     private final KeyLoans loans;
+    private final MemoryBudget requests;
     private final int slots;
     private final BooleanSupplier isOperational;
 
@@ -63,6 +65,7 @@ final class EdgeService implements HsmService {
             TlsKeyDerivation tls,
             KeyEncapsulation encapsulation,
             KeyLoans loans,
+            MemoryBudget requests,
             int slots,
             BooleanSupplier isOperational) {
         this.crypto = crypto;
@@ -79,6 +82,7 @@ final class EdgeService implements HsmService {
         this.tls = tls;
         this.encapsulation = encapsulation;
         this.loans = loans;
+        this.requests = requests;
         this.slots = slots;
         this.isOperational = isOperational;
     }
@@ -91,6 +95,11 @@ final class EdgeService implements HsmService {
     @Override
     public SecretStore secrets() {
         return crypto.secrets();
+    }
+
+    @Override
+    public MemoryBudget requestMemory() {
+        return requests;
     }
 
     @Override

@@ -76,7 +76,11 @@ final class EdgeSession implements SessionChanges.Owner {
         this.host = host;
         this.state = SessionState.fresh(handle);
         this.changes = new SessionChanges(
-                handle, takeOverBy.map(node -> new SessionChanges.TakeOver(node, copy.moves())), keys, this);
+                handle,
+                takeOverBy.map(node -> new SessionChanges.TakeOver(node, copy.moves())),
+                keys,
+                token.newCharge(application),
+                this);
         this.ready = changes.ready().thenApply(_ -> this);
     }
 
@@ -216,15 +220,27 @@ final class EdgeSession implements SessionChanges.Owner {
     public void stopped() {
         open = false;
         changes.failWaiters();
-        operations.values().forEach(ActiveOperation::close);
-        operations.clear();
+        endOperations();
         objects.values().forEach(EdgeObject::close);
         objects.clear();
         host.stopped(this);
         over.complete(this);
     }
 
-    /** Registers a multi-part operation, replacing any with the same number. Refused if there are too many. */
+    /** Stops the copy of a session that has ended. Its memory is free for other sessions at once. */
+    void discard() {
+        changes.discard();
+        endOperations();
+    }
+
+    private void endOperations() {
+        operations.keySet().forEach(number -> endOperation(number).ifPresent(ActiveOperation::close));
+    }
+
+    /**
+     * Registers a multi-part operation, replacing any with the same number. Refused if there are too many, or the
+     * application has no memory left.
+     */
     Outcome<Outcome.Unit> begin(long number, ActiveOperation operation) {
         if (operations.size() >= MAX_OPERATIONS && !operations.containsKey(number)) {
             operation.close();
@@ -234,7 +250,11 @@ final class EdgeSession implements SessionChanges.Owner {
         if (earlier != null) {
             earlier.close();
         }
-        return Outcome.OK;
+        if (!open) {
+            // The copy has stopped meanwhile, and nobody else would give the operation's memory back.
+            endOperations();
+        }
+        return operation.reserve(0);
     }
 
     Optional<ActiveOperation> operation(long number) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.actors.memory.FootprintCharge;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -20,12 +22,13 @@ import org.jspecify.annotations.Nullable;
  * valid, which is checked before each use and again before its result is returned. Reads take no lock.
  */
 final class EdgeToken {
-    /** Maximum cached objects per token. The cache is cleared when it is full. */
-    static final int MAX_OBJECTS = 8_192;
+    /** Maximum cached states of originals per token. They are cleared when there are more. */
+    private static final int MAX_ORIGINALS = 8_192;
 
     private final SlotId slot;
     private final Sealer transit;
-    private final Map<ObjectHandle, EdgeObject> objects = new ConcurrentHashMap<>();
+    private final NodeMemory memory;
+    private final CachedObjects objects;
 
     /**
      * The applications that are logged in. Being logged out is not cached, because a login is confirmed without waiting
@@ -36,7 +39,7 @@ final class EdgeToken {
     /** The recorded states of the keys that copies were made from. */
     private final Map<ObjectHandle, KeyStateGate.Original> originals = new ConcurrentHashMap<>();
 
-    private final SearchCache searches = new SearchCache(System.nanoTime());
+    private final SearchCache searches;
 
     private volatile HeldLease lease = HeldLease.none(System.nanoTime());
 
@@ -51,9 +54,17 @@ final class EdgeToken {
     /** Identifies a grant to the leader that issued it. */
     record Grant(long term, long number) {}
 
-    EdgeToken(SlotId slot, Sealer transit) {
+    EdgeToken(SlotId slot, Sealer transit, NodeMemory memory) {
         this.slot = slot;
         this.transit = transit;
+        this.memory = memory;
+        this.objects = new CachedObjects(owner -> memory.forCachedObjects(owner, slot));
+        this.searches = new SearchCache(System.nanoTime(), memory.forSearches(slot)::tryResize);
+    }
+
+    /** A new charge for a session or an operation of the application on this token. */
+    FootprintCharge newCharge(ApplicationId application) {
+        return memory.forSession(application.owner(), slot);
     }
 
     SlotId slot() {
@@ -137,9 +148,6 @@ final class EdgeToken {
         if (!lease.covers(reply.term(), reply.stamp())) {
             return;
         }
-        if (objects.size() >= MAX_OBJECTS) {
-            dropAllObjects();
-        }
         keepLogin(application, reply.login());
         EdgeObject known = objects.get(reply.object());
         if (known != null && known.isAs(reply.uid(), reply.attributes())) {
@@ -147,10 +155,7 @@ final class EdgeToken {
             return;
         }
         EdgeObject object = new EdgeObject(slot, reply.uid(), reply.attributes(), reply.material(), transit);
-        EdgeObject earlier = objects.put(reply.object(), object);
-        if (earlier != null) {
-            earlier.close();
-        }
+        objects.put(application.owner(), reply.object(), object);
     }
 
     /** The recorded state of a key, if this node knows it for certain. */
@@ -163,7 +168,7 @@ final class EdgeToken {
     synchronized void store(TokenReply.LeasedKeyState reply, long askedNanos) {
         granted(reply.term(), reply.stamp(), askedNanos);
         if (lease.covers(reply.term(), reply.stamp())) {
-            if (originals.size() >= MAX_OBJECTS) {
+            if (originals.size() >= MAX_ORIGINALS) {
                 originals.clear();
             }
             originals.put(reply.key(), new KeyStateGate.Original(reply.validity(), reply.isLimited()));
@@ -196,31 +201,20 @@ final class EdgeToken {
     private void apply(
             HeldLease.Revision revision, List<ObjectHandle> namedObjects, List<ApplicationId> namedApplications) {
         if (revision.entries() == Entries.DROP_ALL) {
-            dropAllObjects();
+            objects.clear();
             logins.clear();
             originals.clear();
         } else if (revision.entries() == Entries.DROP_NAMED) {
             namedApplications.forEach(logins::remove);
             namedObjects.forEach(originals::remove);
-            for (ObjectHandle handle : namedObjects) {
-                EdgeObject object = objects.remove(handle);
-                if (object != null) {
-                    object.close();
-                }
-            }
+            namedObjects.forEach(objects::remove);
         }
         lease = revision.lease();
     }
 
     /** Reseals cached objects after the cluster key changes. The leader may have sealed them long ago. */
     void sealAgain() {
-        objects.values().forEach(EdgeObject::sealAgain);
-    }
-
-    private void dropAllObjects() {
-        List<EdgeObject> dropped = List.copyOf(objects.values());
-        objects.clear();
-        dropped.forEach(EdgeObject::close);
+        objects.all().forEach(EdgeObject::sealAgain);
     }
 
     /** Drops everything permanently, because this node is stopping. */

@@ -42,6 +42,11 @@ final class KeyDigest implements PartialOperation {
         return isTooLong() ? Outcome.refused(Fault.KEY_SIZE_RANGE) : digest.finish();
     }
 
+    @Override
+    public long bufferBytesAfter(int moreBytes) {
+        return digest.bufferBytesAfter(moreBytes);
+    }
+
     private boolean isTooLong() {
         return hasUnreadableKey && inputBytes > blockBytes;
     }

@@ -14,6 +14,11 @@ record LentOperation(OperationSpec use, PartialOperation parts, UseDigest digest
     }
 
     @Override
+    public long bufferBytesAfter(int inputBytes) {
+        return parts.bufferBytesAfter(inputBytes);
+    }
+
+    @Override
     public Outcome<byte[]> finish() {
         return parts.finish();
     }

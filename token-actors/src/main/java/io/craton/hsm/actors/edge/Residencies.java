@@ -252,7 +252,7 @@ final class Residencies implements EdgeSession.Host {
         if (session != null && livesOn) {
             session.changes().leave();
         } else if (session != null) {
-            session.changes().discard();
+            session.discard();
         }
     }
 

@@ -1,13 +1,16 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.memory.FootprintCharge;
 import io.craton.hsm.actors.session.SessionListener;
 import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.actors.token.Resealer;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.memory.MemoryBudget.Share;
 import io.craton.hsm.core.session.CommittedVersion;
 import io.craton.hsm.core.session.PresentedReceipts;
 import io.craton.hsm.core.session.Receipt;
@@ -69,6 +72,7 @@ final class SessionChanges implements SessionListener {
     private final Optional<TakeOver> takeOver;
     private final ReceiptKeys keys;
     private final Owner owner;
+    private final FootprintCharge charge;
     private final CompletableFuture<Outcome.Unit> ready = new CompletableFuture<>();
     private final Deque<Waiter> waiters = new ArrayDeque<>();
     private SessionBuffer buffer;
@@ -83,15 +87,23 @@ final class SessionChanges implements SessionListener {
     private boolean isWriting;
 
     private boolean isWriteScheduled;
-    private volatile boolean isSuperseded;
+    private volatile Optional<Fault> refusal = Optional.empty();
 
-    /** @param takeOver empty if the session was just opened */
-    SessionChanges(SessionHandle handle, Optional<TakeOver> takeOver, ReceiptKeys keys, Owner owner) {
+    /**
+     * @param takeOver empty if the session was just opened
+     * @param charge follows the size of the copy, and is closed when the copy stops
+     */
+    SessionChanges(
+            SessionHandle handle, Optional<TakeOver> takeOver, ReceiptKeys keys, FootprintCharge charge, Owner owner) {
         this.handle = handle;
         this.takeOver = takeOver;
         this.keys = keys;
         this.owner = owner;
+        this.charge = charge;
         this.buffer = bufferOn(SessionState.fresh(handle));
+        if (takeOver.isEmpty()) {
+            charge.resize(buffer.footprint());
+        }
     }
 
     private SessionBuffer bufferOn(SessionState committed) {
@@ -103,9 +115,12 @@ final class SessionChanges implements SessionListener {
         return ready;
     }
 
-    /** Whether the takeover was refused, because the application has moved on since it asked for this copy. */
-    boolean isSuperseded() {
-        return isSuperseded;
+    /**
+     * Why the takeover was refused: NO_MAJORITY if the application has moved on since it asked for this copy, and
+     * DEVICE_MEMORY if this node has no room for the session.
+     */
+    Optional<Fault> refusal() {
+        return refusal;
     }
 
     /** Whether the copy is in use and nobody waits for a commit. */
@@ -135,7 +150,8 @@ final class SessionChanges implements SessionListener {
                 : Optional.empty();
         SessionBuffer.Caller caller = new SessionBuffer.Caller(call.moves(), call.oldestUnanswered(), newKey);
         return whenReady(() -> {
-            SessionBuffer.Answer answer = buffer.execute(command, caller);
+            SessionBuffer.Answer answer = buffer.execute(command, caller, charge::tryResize);
+            charge.resize(buffer.footprint());
             CompletableFuture<Outcome.Unit> due = answer.needsCommit() ? commit() : COMMITTED;
             instructActor();
             Optional<Receipt> receipt = answer.receipt().map(change -> key().seal(change));
@@ -171,6 +187,12 @@ final class SessionChanges implements SessionListener {
             for (Receipt receipt : receipts) {
                 if (buffer.awaits(receipt.version())) {
                     key().open(receipt).ifPresent(buffer::restore);
+                    if (!charge.tryResize(buffer.footprint(), Share.EXTENDED)) {
+                        // Nothing is written. The client keeps its receipts, and presents them to the next copy.
+                        refuse(Fault.DEVICE_MEMORY);
+                        instructActor();
+                        return CompletableFuture.failedFuture(new SessionMovedException());
+                    }
                 }
             }
             int restored = (int) (buffer.allChanges() - before);
@@ -243,6 +265,7 @@ final class SessionChanges implements SessionListener {
         if (phase != Phase.STOPPED) {
             phase = Phase.STOPPING;
         }
+        charge.close();
         instructActor();
     }
 
@@ -289,10 +312,23 @@ final class SessionChanges implements SessionListener {
     }
 
     private void load(SessionState state) {
-        buffer = bufferOn(state);
-        isSuperseded = takeOver.isPresent()
-                && !buffer.takeOver(takeOver.get().node(), takeOver.get().moves());
-        phase = isSuperseded ? Phase.STOPPING : Phase.TAKING_OVER;
+        SessionBuffer loaded = bufferOn(state);
+        if (takeOver.isPresent() && !charge.tryResize(loaded.footprint(), Share.EXTENDED)) {
+            refuse(Fault.DEVICE_MEMORY);
+            return;
+        }
+        buffer = loaded;
+        if (takeOver.isPresent()
+                && !buffer.takeOver(takeOver.get().node(), takeOver.get().moves())) {
+            refuse(Fault.NO_MAJORITY);
+        } else {
+            phase = Phase.TAKING_OVER;
+        }
+    }
+
+    private void refuse(Fault fault) {
+        refusal = Optional.of(fault);
+        phase = Phase.STOPPING;
     }
 
     @Override
@@ -311,6 +347,7 @@ final class SessionChanges implements SessionListener {
     }
 
     private void advance() {
+        charge.resize(buffer.footprint());
         if (phase == Phase.TAKING_OVER && buffer.isCommitted()) {
             phase = Phase.SERVING;
             ready.complete(Outcome.Unit.UNIT);
@@ -337,6 +374,7 @@ final class SessionChanges implements SessionListener {
                 return;
             }
             phase = Phase.STOPPED;
+            charge.close();
             if (key != null) {
                 key.close();
             }

@@ -16,13 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +41,9 @@ final class SessionRegistry {
 
     /** How many successive copies of a session a call waits for. Each may be replaced while the application moves. */
     private static final int MAX_COPIES = 4;
+
+    /** Sessions that one call moves here at a time. Their writes share log entries, and finish within any deadline. */
+    static final int MAX_PARALLEL_ARRIVALS = 256;
 
     private final TokenClient tokens;
     private final List<EdgeToken> edgeTokens;
@@ -80,8 +86,15 @@ final class SessionRegistry {
     }
 
     private Outcome<List<EdgeSession>> bringAll(Call call, SlotId slot) {
+        Queue<SessionHandle> waiting = new ConcurrentLinkedQueue<>(missing(call, slot));
+        AtomicBoolean lacksMemory = new AtomicBoolean();
         try (ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor()) {
-            missing(call, slot).forEach(handle -> arrivals.execute(() -> session(call, handle)));
+            for (int i = Math.min(waiting.size(), MAX_PARALLEL_ARRIVALS); i > 0; i--) {
+                arrivals.execute(() -> bring(call, waiting, lacksMemory));
+            }
+        }
+        if (lacksMemory.get()) {
+            return Outcome.refused(Fault.DEVICE_MEMORY);
         }
         if (!missing(call, slot).isEmpty()) {
             return Outcome.refused(tokens.noAnswerFault(slot));
@@ -99,6 +112,16 @@ final class SessionRegistry {
             }
         }
         return Outcome.done(all);
+    }
+
+    /** Moves one session after another. Those that have arrived by the deadline stay, and the next call continues. */
+    private void bring(Call call, Queue<SessionHandle> waiting, AtomicBoolean lacksMemory) {
+        while (call.remainingNanos() > 0 && !lacksMemory.get() && waiting.poll() instanceof SessionHandle handle) {
+            Outcome<EdgeSession> arrived = session(call, handle).flatMap(session -> awaitReady(session, call));
+            if (arrived.equals(Outcome.refused(Fault.DEVICE_MEMORY))) {
+                lacksMemory.set(true);
+            }
+        }
     }
 
     private List<SessionHandle> missing(Call call, SlotId slot) {
@@ -215,8 +238,8 @@ final class SessionRegistry {
                 throw new IllegalStateException("a change of a session failed", e.getCause());
             }
             LOG.debug("session {} moved while it was asked", copy.handle().value());
-            if (copy.changes().isSuperseded()) {
-                return Optional.of(Outcome.refused(Fault.NO_MAJORITY));
+            if (copy.changes().refusal().isPresent()) {
+                return copy.changes().refusal().map(Outcome::refused);
             }
             return call.remainingNanos() > 0 ? Optional.empty() : Optional.of(Outcome.refused(Fault.DEVICE_ERROR));
         }
@@ -251,10 +274,14 @@ final class SessionRegistry {
         ApplicationId application = call.application();
         String residency = residencies.asking(application, handle.slot());
         residencies.happened(application, new Event.Sought(handle));
+        boolean wantsAll = residencies
+                .of(application)
+                .filter(known -> known.name().equals(residency) && known.knowsAll(handle.slot(), call.moves()))
+                .isEmpty();
         TokenReply reply = tokens.ask(
                 handle.slot(),
                 call.deadlineNanos(),
-                replyTo -> new TokenMessage.AttachSession(application, handle, residency, replyTo));
+                replyTo -> new TokenMessage.AttachSession(application, handle, residency, wantsAll, replyTo));
         return switch (reply) {
             case TokenReply.Attached(TokenReply.SessionFacts facts, List<SessionHandle> all) -> {
                 token(handle.slot()).store(application, facts);

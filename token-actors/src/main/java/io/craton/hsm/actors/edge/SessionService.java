@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.SessionView;
 import io.craton.hsm.actors.TokenView;
+import io.craton.hsm.actors.memory.FootprintCharge;
 import io.craton.hsm.actors.token.SealContext;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
@@ -19,6 +20,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -163,6 +165,14 @@ final class SessionService {
         if (!registry.isKnownSlot(slot)) {
             return Outcome.refused(Fault.SLOT_ID_INVALID);
         }
+        try (FootprintCharge room = registry.token(slot).newCharge(call.application())) {
+            return room.tryResize(Footprint.SESSION)
+                    ? openAtToken(call, slot, readWrite)
+                    : Outcome.refused(Fault.DEVICE_MEMORY);
+        }
+    }
+
+    private Outcome<SessionHandle> openAtToken(Call call, SlotId slot, boolean readWrite) {
         ApplicationId application = call.application();
         String residency = residencies.asking(application, slot);
         Outcome<Result> opened = ask(call, slot, new TokenCommand.OpenSession(cause(call), readWrite, residency));

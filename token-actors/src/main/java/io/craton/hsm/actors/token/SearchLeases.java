@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.lease.SearchLedger;
 import io.craton.hsm.core.lease.SearchTopics;
+import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
@@ -25,7 +26,11 @@ final class SearchLeases {
     /** The timer runs only while a change is held back. */
     private static final Duration TICK = Duration.ofMillis(10);
 
+    /** The heap for one topic in the ledger. */
+    private static final int TOPIC_BYTES = 80;
+
     private final SearchLedger ledger;
+    private final MemoryBudget.Charge charge;
     private final ObjectVault vault;
     private final TimerScheduler<TokenMessage> timers;
 
@@ -41,6 +46,7 @@ final class SearchLeases {
                 tenure.sinceNanos(),
                 tenure.isRestart(),
                 (node, it) -> environment.edges().apply(node).tell(new EdgeMessage.Invalidate(slot, it, self)));
+        this.charge = environment.memory().forSearches(slot);
         this.vault = vault;
         this.timers = timers;
     }
@@ -55,7 +61,9 @@ final class SearchLeases {
         boolean isCached =
                 it.wantsToCache() && objects.size() < it.limit() && objects.size() <= SearchCache.MAX_OBJECTS;
         List<Long> topics = isCached ? SearchTopics.ofSearch(it.application(), it.wanted()) : List.of();
-        return new TokenReply.LeasedSearch(objects, ledger.grant(it.node(), isConfirmed, topics, System.nanoTime()));
+        boolean hasRoom = charge.tryResize((long) (ledger.topics() + topics.size()) * TOPIC_BYTES);
+        return new TokenReply.LeasedSearch(
+                objects, ledger.grant(it.node(), isConfirmed, hasRoom ? topics : List.of(), System.nanoTime()));
     }
 
     /** Whether the events may be written now. If not, {@code again} runs when their change should be decided again. */
@@ -95,6 +103,10 @@ final class SearchLeases {
     void release() {
         ledger.release(System.nanoTime());
         keepTicking();
+    }
+
+    void close() {
+        charge.close();
     }
 
     private void keepTicking() {

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.crypto.PinScheduler;
+import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.feature.Feature;
@@ -19,8 +20,11 @@ import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +46,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One token, for one leadership term of its group. Changes that arrive during a write are decided together and
@@ -51,6 +56,9 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  */
 public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEvent, TokenState> {
     private static final int MAX_BATCH = 256;
+
+    /** No further change joins a write with this many bytes of objects. The journal has room for the largest on top. */
+    private static final int MAX_BATCH_BYTES = 256 * 1024;
     /** Older events are deleted once per this many events. */
     private static final int CLEAN_EVERY = 5_000;
 
@@ -83,7 +91,12 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final LoginSecretKeeper loginSecret;
     private final Resealer resealer;
     private final SnapshotPace snapshots = new SnapshotPace();
-    private final List<Pending> pending = new ArrayList<>();
+    private final Deque<Pending> pending = new ArrayDeque<>();
+    private final GroupMemory budgets;
+
+    /** Set when the state is recovered. */
+    private @Nullable MemoryAdmission memory;
+
     /**
      * Sessions ended by events being persisted, or by replayed events that the previous leader may not have cleaned up.
      */
@@ -137,6 +150,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 revocations,
                 searches);
         this.limits = new LimitHandler(environment, slot, group, context, vault, reads, revocations, this::enqueue);
+        this.budgets = environment.memory().ofTokens(group, term);
         this.orphans = new Orphans(sinceNanos);
         this.resealer = new Resealer(environment.clusterKey());
         timers.startTimerWithFixedDelay(TokenMessage.Internal.FindOrphans.FIND_ORPHANS, ORPHAN_INTERVAL);
@@ -179,7 +193,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     @Override
     public boolean shouldSnapshot(TokenState state, TokenEvent event, long sequenceNumber) {
-        return snapshots.isDue(state, event, sequenceNumber);
+        return snapshots.isDue(state, event, sequenceNumber, memory().objectBytes());
     }
 
     @Override
@@ -188,12 +202,18 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
                 .onSignal(PostStop.instance(), _ -> {
                     pins.close();
+                    searches.close();
                     vault.close();
                 })
                 .build();
     }
 
+    private MemoryAdmission memory() {
+        return Objects.requireNonNull(memory);
+    }
+
     private void recovered(TokenState state) {
+        memory = new MemoryAdmission(budgets, state, context.getSelf());
         forgetEnded();
         revocations.begin(state.stamp());
         loginSecret.begin(state);
@@ -222,6 +242,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             when it.command() instanceof TokenCommand.Detach && orphans.awaitsArrivals(System.nanoTime()) -> {
                 var _ = context.scheduleOnce(Orphans.ARRIVALS, context.getSelf(), it);
             }
+            case TokenMessage.Change it
+            when MemoryAdmission.overloads(it, pending.size()) -> reads.askAgain(it.replyTo());
+            case TokenMessage.ChangeAttributes it
+            when MemoryAdmission.overloads(it, pending.size()) -> reads.askAgain(it.replyTo());
             case TokenMessage.Change it ->
                 enqueue(it.command(), answering(RevokedAccess.mayRevoke(it.command()), it.replyTo()));
             case TokenMessage.InitializeToken it -> pins.initialize(state, it);
@@ -309,8 +333,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         state.application(it.application())
                 .flatMap(application -> application.sessions().keySet().stream().findAny())
                 .ifPresentOrElse(
-                        session -> attach(
-                                new TokenMessage.AttachSession(it.application(), session, it.node(), it.replyTo())),
+                        session -> attach(new TokenMessage.AttachSession(
+                                it.application(), session, it.node(), true, it.replyTo())),
                         () -> it.replyTo().tell(new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID)));
     }
 
@@ -331,24 +355,21 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
      * in one write. A change that affects cached searches is left out, and decided again when they are invalidated.
      */
     private Effect<TokenEvent, TokenState> flush(TokenState state) {
-        List<Pending> taken = new ArrayList<>(pending.subList(0, Math.min(pending.size(), MAX_BATCH)));
-        pending.subList(0, taken.size()).clear();
-        if (!pending.isEmpty()) {
-            context.getSelf().tell(TokenMessage.Internal.Flush.FLUSH);
-        }
         List<TokenEvent> events = new ArrayList<>();
-        List<Consumer<TokenState>> continuations = new ArrayList<>(taken.size());
+        List<Consumer<TokenState>> continuations = new ArrayList<>();
         RevokedAccess revokedAccess = new RevokedAccess();
         TokenState folded = state;
-        for (Pending next : taken) {
-            Decision<TokenEvent> decision =
-                    limits.withLimitsMoved(folded, next.decide().apply(folded));
+        long bytes = 0;
+        for (int taken = 0; taken < MAX_BATCH && bytes < MAX_BATCH_BYTES && !pending.isEmpty(); taken++) {
+            Pending next = pending.remove();
+            Decision<TokenEvent> decision = decide(next, folded).orElse(null);
+            if (decision == null) {
+                continue;
+            }
             boolean revoked = false;
             if (decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> happened, Result _)) {
-                if (!searches.admits(folded, happened, () -> enqueue(next.decide(), next.next()))) {
-                    continue;
-                }
                 for (TokenEvent event : happened) {
+                    bytes += MemoryAdmission.writtenBytes(event);
                     TokenState after = TokenMachine.evolve(folded, event);
                     revoked |= revokedAccess.add(folded, event, after);
                     folded = after;
@@ -358,7 +379,21 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             Decided decided = new Decided(decision, revoked);
             continuations.add(now -> next.next().accept(now, decided));
         }
+        if (!pending.isEmpty()) {
+            context.getSelf().tell(TokenMessage.Internal.Flush.FLUSH);
+        }
         return write(events, revokedAccess, continuations);
+    }
+
+    /** Empty if the change must wait. It is then queued again later. */
+    private Optional<Decision<TokenEvent>> decide(Pending change, TokenState state) {
+        Runnable again = () -> enqueue(change.decide(), change.next());
+        return memory().admit(
+                        state,
+                        limits.withLimitsMoved(state, change.decide().apply(state)),
+                        events -> searches.admits(state, events, again),
+                        failure -> failure.ifPresentOrElse(
+                                fault -> enqueue(_ -> Decision.refused(fault), change.next()), again));
     }
 
     private Effect<TokenEvent, TokenState> write(

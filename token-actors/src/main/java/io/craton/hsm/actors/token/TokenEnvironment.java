@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.EdgeMessage;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.time.ClusterTime;
@@ -31,6 +32,7 @@ public record TokenEnvironment(
         CryptoDispatcher dispatcher,
         EndedSessions endedSessions,
         LoginSecretService loginSecrets,
+        NodeMemory memory,
         Supplier<List<String>> nodes,
         Function<String, ActorRef<EdgeMessage>> edges,
         Supplier<KeyPolicy> keyPolicy,

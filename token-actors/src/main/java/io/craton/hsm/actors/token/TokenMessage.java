@@ -133,8 +133,14 @@ public sealed interface TokenMessage extends ClusterMessage {
      * The application continues one of its sessions on another node.
      *
      * @param node the name of the application's residency on that node
+     * @param wantsAll whether the reply should list the application's sessions, of which there may be thousands
      */
-    record AttachSession(ApplicationId application, SessionHandle session, String node, ActorRef<TokenReply> replyTo)
+    record AttachSession(
+            ApplicationId application,
+            SessionHandle session,
+            String node,
+            boolean wantsAll,
+            ActorRef<TokenReply> replyTo)
             implements Asked {}
 
     /**

@@ -139,7 +139,7 @@ final class TokenReader {
                 .filter(application -> application.sessions().containsKey(it.session()))
                 .<TokenReply>map(application -> new TokenReply.Attached(
                         facts(state, it.application(), it.session()),
-                        List.copyOf(application.sessions().keySet())))
+                        it.wantsAll() ? List.copyOf(application.sessions().keySet()) : List.of()))
                 .orElseGet(() -> new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID));
     }
 

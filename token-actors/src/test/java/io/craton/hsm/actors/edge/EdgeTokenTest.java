@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
@@ -25,7 +26,8 @@ class EdgeTokenTest {
 
     private static EdgeToken token() {
         try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES])) {
-            return new EdgeToken(SLOT, key.sealer(Purpose.LEASE));
+            NodeMemory memory = new NodeMemory(new FakeConsensus(List.of("n1")).viewOf("n1"), 1L << 30);
+            return new EdgeToken(SLOT, key.sealer(Purpose.LEASE), memory);
         }
     }
 

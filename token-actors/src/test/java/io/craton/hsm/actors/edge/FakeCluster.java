@@ -16,6 +16,8 @@ import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.journal.MemoryLog;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.journal.SealingSetup;
+import io.craton.hsm.actors.memory.HeapExchange;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.shard.ShardMessage;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -87,11 +89,18 @@ public final class FakeCluster implements AutoCloseable {
     private final Map<String, LoginSecrets> loginSecrets = new ConcurrentHashMap<>();
     private final Map<String, ClusterKey> keys = new HashMap<>();
     private final Map<String, AgreedStates> tallies = new HashMap<>();
+    private final Map<String, NodeMemory> memories = new HashMap<>();
+    private final long heapBytes;
     private final AtomicInteger slots = new AtomicInteger();
     private volatile ClusterLevel level = new ClusterLevel(BuildLevel.get());
     private @Nullable SlotId common;
 
     private FakeCluster(List<String> names, MechanismPolicy policy, boolean firstCanFail) {
+        this(names, policy, firstCanFail, Runtime.getRuntime().maxMemory());
+    }
+
+    private FakeCluster(List<String> names, MechanismPolicy policy, boolean firstCanFail, long heapBytes) {
+        this.heapBytes = heapBytes;
         consensus = new FakeConsensus(names);
         log = consensus.log();
         crypto = module(policy);
@@ -122,6 +131,15 @@ public final class FakeCluster implements AutoCloseable {
         return new FakeCluster(NODES, MechanismPolicy.STANDARD, true);
     }
 
+    /** Another cluster, whose nodes divide a heap of this size. */
+    static FakeCluster withHeap(long heapBytes) {
+        return new FakeCluster(NODES, MechanismPolicy.STANDARD, false, heapBytes);
+    }
+
+    NodeMemory memory(String node) {
+        return Objects.requireNonNull(memories.get(node));
+    }
+
     private static CryptoModule module(MechanismPolicy policy) {
         Path backends = Path.of(System.getProperty("craton.backends", "../crypto-backend/target/backends"));
         return CryptoModule.open(new CryptoSettings(Optional.of(backends), false, BackendChoice.AUTO, policy));
@@ -140,15 +158,23 @@ public final class FakeCluster implements AutoCloseable {
         NodeSystem system = NodeSystem.start(
                 network.settings(name),
                 new MemoryLog.OnNode(log, name),
-                new SealingSetup(clusterKey, () -> level, TALLY.stateType(), TALLY.eventType()),
+                new SealingSetup(
+                        clusterKey,
+                        () -> level,
+                        TALLY.stateType(),
+                        TALLY.eventType(),
+                        HeapExchange.KIND.stateType(),
+                        HeapExchange.KIND.eventType()),
                 new LeaseSetup());
         consensus.started(name, Adapter.toClassic(system.system()));
+        NodeMemory memory = new NodeMemory(consensus.viewOf(name), heapBytes);
         HsmNode node = HsmNode.start(
                 system,
                 consensus.viewOf(name),
                 name.equals("n1") ? cryptoOfFirst : crypto,
                 clusterKey,
                 loginSecrets.computeIfAbsent(name, _ -> LoginSecrets.in(loginDirectory(name))),
+                memory,
                 SLOTS,
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,
@@ -158,8 +184,12 @@ public final class FakeCluster implements AutoCloseable {
         AdminService admin = node.startAdmin(system, consensus.viewOf(name), new FakeFacts(name), Clock.systemUTC());
         synchronized (nodes) {
             admins.put(name, admin);
+            memories.put(name, memory);
             keys.put(name, clusterKey);
-            tallies.put(name, AgreedStates.start(system, consensus.viewOf(name), List.of(TALLY, UNBOUND, SIZED)));
+            tallies.put(
+                    name,
+                    AgreedStates.start(
+                            system, consensus.viewOf(name), List.of(TALLY, UNBOUND, SIZED, HeapExchange.KIND)));
             systems.put(name, system);
             nodes.put(name, node);
         }

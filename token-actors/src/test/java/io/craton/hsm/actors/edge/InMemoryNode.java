@@ -17,6 +17,7 @@ import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.journal.MemoryLog;
 import io.craton.hsm.actors.journal.SealingSetup;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.TestCluster;
@@ -102,6 +103,7 @@ public final class InMemoryNode {
                 crypto,
                 key,
                 LoginSecrets.inMemory(),
+                new NodeMemory(consensus.viewOf(NAME), Runtime.getRuntime().maxMemory()),
                 SLOTS,
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,

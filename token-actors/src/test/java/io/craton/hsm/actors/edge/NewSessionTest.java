@@ -77,7 +77,7 @@ class NewSessionTest {
                     APPLICATION,
                     SessionHandle.of(slot, 1),
                     new Residency.Copy("n1/1", 1, Optional.empty(), true, 0),
-                    new EdgeToken(slot, sealer),
+                    new EdgeToken(slot, sealer, cluster.memory("n1")),
                     sealer,
                     new ReceiptKeys(cluster.crypto(), sealer, () -> new ClusterLevel(BuildLevel.get())),
                     Optional.empty(),

@@ -13,6 +13,8 @@ import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.SessionView;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.shard.RouterLimits;
+import io.craton.hsm.actors.token.TokenMessage;
+import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -187,6 +189,28 @@ class SessionTest {
     }
 
     /** The search runs in a session without objects, before any other session is used on that node. */
+    @Test
+    void searchesAfterAMoveWithMoreSessionsThanArriveAtATime() {
+        SlotId own = cluster.freshSlot();
+        TestApplication many = new TestApplication(cluster, "n1");
+        many.initToken(own);
+        SessionHandle first = many.open(own);
+        ObjectHandle object = many.create(first, TestApplication.data("kept", false, false));
+        for (int i = 0; i <= SessionRegistry.MAX_PARALLEL_ARRIVALS; i++) {
+            many.open(own);
+        }
+
+        many.moveTo("n2");
+
+        assertThat(many.find(first)).containsExactly(object);
+        assertThat(cluster.ask(
+                        own, replyTo -> new TokenMessage.AttachSession(many.id(), first, "n2/0/1", false, replyTo)))
+                .isInstanceOfSatisfying(
+                        TokenReply.Attached.class,
+                        reply -> assertThat(reply.sessions()).isEmpty());
+        done(many.at().ask(many.call(), new HsmRequest.CloseAllSessions(own)));
+    }
+
     @Test
     void findsTheObjectsOfEverySessionAfterAMove() {
         SessionHandle bare = application.open(slot);

@@ -221,7 +221,7 @@ class TravellingMessagesTest {
                 new TokenMessage.Duplicate(OBJECT, true, replyTo),
                 new TokenMessage.ReadDuplicates(OBJECT, replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
-                new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", replyTo),
+                new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", true, replyTo),
                 new TokenMessage.LeaseObject(APPLICATION, SESSION, OBJECT, "n2", true, 9, replyTo),
                 new TokenMessage.ReserveEncryptions(BLOB, replyTo),
                 new TokenMessage.ReserveUses(

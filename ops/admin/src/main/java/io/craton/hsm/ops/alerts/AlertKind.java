@@ -127,6 +127,13 @@ public enum AlertKind {
             NONE,
             "An audit log is filling up",
             "Save its records with 'craton-admin audit export --confirm', or give the log more space."),
+    MEMORY_LOW(
+            "memory-low",
+            WARNING,
+            NODE,
+            SHORT,
+            "Memory is low",
+            "Find the application that fills the budget, or give every node more memory."),
     CERTIFICATE_EXPIRING(
             "certificate-expiring",
             WARNING,

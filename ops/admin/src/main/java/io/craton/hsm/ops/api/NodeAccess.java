@@ -5,6 +5,7 @@ import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.edge.RotationService;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
@@ -80,6 +81,11 @@ public interface NodeAccess {
 
     /** The active alerts. */
     AlertBoard alerts();
+
+    /** The heap and the memory budgets of this node. */
+    default Optional<NodeMemory> memory() {
+        return Optional.empty();
+    }
 
     /** The counts of key uses on this node. */
     default Optional<KeyUseCollector> keyUses() {

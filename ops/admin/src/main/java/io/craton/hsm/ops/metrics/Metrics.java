@@ -13,6 +13,8 @@ public final class Metrics {
             ClusterMetrics.SLOT,
             NodeMetrics.NODE,
             AlertMetrics.DISK,
+            MemoryMetrics.HEAP,
+            MemoryMetrics.BUDGET,
             ClockMetrics.CLOCK,
             NodeMetrics.CRYPTO,
             NodeMetrics.GATEWAY,

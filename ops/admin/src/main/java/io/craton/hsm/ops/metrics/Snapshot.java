@@ -4,6 +4,7 @@ import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.time.ClusterTime;
@@ -69,6 +70,10 @@ public final class Snapshot {
 
     List<SignInCount> signIns() {
         return readings.signIns().get();
+    }
+
+    Optional<NodeMemory> memory() {
+        return readings.node().memory();
     }
 
     Optional<KeyUseCollector> keyUses() {

@@ -174,6 +174,7 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(pins.findings());
         found.addAll(rotations.findings());
         space.flatMap(disk::check).ifPresent(found::add);
+        node.memory().flatMap(memory -> MemoryCheck.of(self, memory)).ifPresent(found::add);
         found.addAll(expiry.check(now));
         if (settings.plainKeyFile()
                 && node.keyProtection()

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.journal.SealingSetup;
+import io.craton.hsm.actors.memory.HeapExchange;
 import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.core.application.ApplicationEvent;
@@ -12,6 +13,7 @@ import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
 import io.craton.hsm.core.keyring.ClusterKeys;
+import io.craton.hsm.core.memory.NodeHeaps;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
@@ -45,6 +47,7 @@ final class ClusterStates {
             KeyProtectionService.KIND,
             Leaving.KIND,
             DowningLeases.KIND,
+            HeapExchange.KIND,
             SharedAlerts.KIND,
             BackupRuns.KIND,
             AuditTreeUpdater.KIND,
@@ -74,6 +77,8 @@ final class ClusterStates {
                 AgreedSettings.journal(agreed, clusterKey),
                 OperatorCertificateService.journal(agreed),
                 BackupRuns.journal(agreed),
+                new AgreedJournal<>(
+                        agreed.state(HeapExchange.KIND), HeapExchange.KIND, _ -> List.of(), NodeHeaps.Changed::new),
                 KeyProtectionService.journal(agreed),
                 AttestationService.journal(agreed, clusterKey),
                 new AgreedJournal<>(

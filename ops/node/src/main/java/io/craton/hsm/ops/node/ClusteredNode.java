@@ -9,6 +9,7 @@ import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.OperationUse;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.edge.RotationService;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState;
@@ -391,6 +392,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public Optional<RotationService> rotation() {
                 return Optional.ofNullable(serving).map(ServingParts::rotation);
+            }
+
+            @Override
+            public Optional<NodeMemory> memory() {
+                return Optional.ofNullable(serving).map(ServingParts::memory);
             }
 
             @Override

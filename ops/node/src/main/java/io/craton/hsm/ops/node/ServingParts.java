@@ -15,6 +15,8 @@ import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.edge.RotationService;
+import io.craton.hsm.actors.memory.HeapExchange;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
@@ -82,6 +84,7 @@ final class ServingParts implements AutoCloseable {
     private final HsmService service;
     private final ClusterAdmin admin;
     private final AgreedStates agreed;
+    private final HeapExchange heaps;
     private final AgreedOperators operators;
     private final OperatorSignInService signIn;
     private final Following certificateChanges;
@@ -105,6 +108,7 @@ final class ServingParts implements AutoCloseable {
             HsmService service,
             ClusterAdmin admin,
             AgreedStates agreed,
+            HeapExchange heaps,
             AgreedOperators operators,
             OperatorSignInService signIn,
             Following certificateChanges,
@@ -121,6 +125,7 @@ final class ServingParts implements AutoCloseable {
         this.service = service;
         this.admin = admin;
         this.agreed = agreed;
+        this.heaps = heaps;
         this.operators = operators;
         this.signIn = signIn;
         this.certificateChanges = certificateChanges;
@@ -166,12 +171,14 @@ final class ServingParts implements AutoCloseable {
                     configuration.cluster().tokenGroups(),
                     membership.steady(),
                     majority);
+            NodeMemory memory = new NodeMemory(consensus, Runtime.getRuntime().maxMemory());
             HsmNode node = started.add(HsmNode.start(
                     system,
                     consensus,
                     crypto,
                     clusterKey,
                     LoginSecrets.in(configuration.node().dataDirectory().resolve("logins")),
+                    memory,
                     configuration.cluster().slots(),
                     configuration.crypto().threads(),
                     configuration.crypto().pinIterations(),
@@ -182,6 +189,9 @@ final class ServingParts implements AutoCloseable {
             audit.cluster().connect(QuestionActor.start(system, admin::lastKnown, level::get, audit.cluster()::answer));
             AgreedStates agreed = started.add(AgreedStates.start(system, consensus, ClusterStates.AGREED));
             leases.agreeIn(agreed.state(DowningLeases.KIND));
+            HeapExchange heaps = started.add(
+                    new HeapExchange(agreed.state(HeapExchange.KIND), memory, raft.name(), system.settings()::names)
+                            .start());
             AgreedOperators operators = new AgreedOperators(agreed.state(AgreedOperators.KIND));
             Following certificateChanges = started.add(foundation
                     .operatorSettings()
@@ -246,6 +256,7 @@ final class ServingParts implements AutoCloseable {
                     audit.of(node.service()),
                     admin,
                     agreed,
+                    heaps,
                     operators,
                     signIn,
                     certificateChanges,
@@ -352,6 +363,10 @@ final class ServingParts implements AutoCloseable {
         return node.wholeTokens();
     }
 
+    NodeMemory memory() {
+        return heaps.memory();
+    }
+
     KeyUseCollector keyUses() {
         return node.keyUses();
     }
@@ -440,6 +455,7 @@ final class ServingParts implements AutoCloseable {
         upgrade.close();
         signIn.close();
         certificateChanges.close();
+        heaps.close();
         agreed.close();
         admin.close();
         node.close();

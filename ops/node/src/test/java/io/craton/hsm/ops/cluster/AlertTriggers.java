@@ -115,6 +115,7 @@ final class AlertTriggers {
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
             case PLAIN_KEY_FILE -> new Caused(victim, reportPlainKeyFile());
+            case MEMORY_LOW -> new Caused(victim, fillSessions());
             case NODE_DRAINED -> new Caused(victim, drain());
             // These need a schedule with a short interval, and a short age.
             case BACKUP_OVERDUE, BACKUP_FAILED -> new Caused(name, blockBackupDirectory());
@@ -135,6 +136,12 @@ final class AlertTriggers {
     private Repair pause(String... nodes) {
         List.of(nodes).forEach(node -> cluster.signal(node, "STOP"));
         return cluster::repair;
+    }
+
+    private Repair fillSessions() throws IOException {
+        GreedyClient client = new GreedyClient(cluster.socket(victim));
+        client.fillSessions(cluster.slot());
+        return client::close;
     }
 
     private Repair useUpKey() {

@@ -1,0 +1,100 @@
+package io.craton.hsm.core.memory;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.token.ApplicationState;
+import io.craton.hsm.core.token.KeyLifecycles;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An estimate of the heap that a token takes on its leader, or of how much a change adds to it. All numbers are bytes,
+ * and negative where a change frees memory. It is computed from the state alone, so every leader gets the same result.
+ *
+ * @param byCreator the objects, by the application or operator that created them
+ * @param ownBytes counters, statistics and states of keys, and objects without a known creator
+ * @param byOwner the processes with their sessions, logins and results
+ */
+public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<OwnerId, Long> byOwner) {
+    /** The decoded attributes of an object, its entries in the maps and the index, and its totals. */
+    private static final int OBJECT_BYTES = 2 * 1024;
+
+    private static final int ENCRYPTION_COUNT_BYTES = 160;
+
+    /** A history, limit, state or version of a key, or the daily counts of a user. */
+    private static final int RECORD_BYTES = 1024;
+
+    /** A process with its nodes and its first results, so that a call that receives its answers adds nothing. */
+    private static final int PROCESS_BYTES = 3 * 1024;
+
+    private static final int INCLUDED_RESULTS = 8;
+
+    /** A session, a result or a login for one use. They are equal, so that closing a session never adds anything. */
+    private static final int ENTRY_BYTES = 256;
+
+    public static TokenFootprint of(TokenState state) {
+        return between(TokenState.blank(state.slot()), state, state.objects().keySet());
+    }
+
+    /** @param changed the objects that differ between the states, each once */
+    public static TokenFootprint between(TokenState before, TokenState after, Collection<ObjectHandle> changed) {
+        Map<KeyUser, Long> byCreator = new HashMap<>();
+        long own = recordBytes(after) - recordBytes(before);
+        for (ObjectHandle handle : changed) {
+            own += addObject(byCreator, before, handle, -1) + addObject(byCreator, after, handle, 1);
+        }
+        Map<OwnerId, Long> byOwner = new HashMap<>();
+        if (before.applications() != after.applications()) {
+            addProcesses(byOwner, before, -1);
+            addProcesses(byOwner, after, 1);
+        }
+        byCreator.values().removeIf(bytes -> bytes == 0);
+        byOwner.values().removeIf(bytes -> bytes == 0);
+        return new TokenFootprint(byCreator, own, byOwner);
+    }
+
+    /** Returns the bytes that belong to no creator. The attributes are kept both encoded and decoded. */
+    private static long addObject(Map<KeyUser, Long> byCreator, TokenState state, ObjectHandle handle, int sign) {
+        StoredObject object = state.objects().get(handle);
+        if (object == null) {
+            return 0;
+        }
+        long bytes = sign
+                * ((long) OBJECT_BYTES + object.bytes() + object.attributes().length());
+        Optional<UserAndTime> created = state.usage().of(handle).totals().created();
+        created.ifPresent(by -> byCreator.merge(by.user(), bytes, Long::sum));
+        return created.isPresent() ? 0 : bytes;
+    }
+
+    private static long recordBytes(TokenState state) {
+        KeyLifecycles keys = state.lifecycles();
+        long records = (long) state.usage().histories().size()
+                + state.usage().users().size()
+                + keys.states().records().size()
+                + keys.limits().keys().size()
+                + keys.rotations().versions().size();
+        return records * RECORD_BYTES + (long) state.encryptions().used().size() * ENCRYPTION_COUNT_BYTES;
+    }
+
+    private static void addProcesses(Map<OwnerId, Long> byOwner, TokenState state, int sign) {
+        state.applications().forEach((id, process) -> byOwner.merge(id.owner(), sign * bytesOf(process), Long::sum));
+    }
+
+    private static long bytesOf(ApplicationState process) {
+        long entries = (long) process.sessions().size()
+                + process.contextLogins().size()
+                + Math.max(0, process.results().size() - INCLUDED_RESULTS);
+        return PROCESS_BYTES + entries * ENTRY_BYTES;
+    }
+
+    /** Everything except the processes. */
+    public long objectBytes() {
+        return ownBytes + byCreator.values().stream().mapToLong(Long::longValue).sum();
+    }
+}
