@@ -1,4 +1,6 @@
 @import io.craton.hsm.ops.console.Assets
+@import com.fasterxml.jackson.databind.JsonNode
+@import java.util.List
 @import java.util.Optional
 @param String cluster
 @param String node
@@ -7,6 +9,7 @@
 @param String waitingFor
 @param String done
 @param boolean needsMore
+@param List<JsonNode> recipients
 @template.alone(title = waitingFor.isEmpty() ? "Unseal nodes" : "This node is sealed", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
 @if(!done.isEmpty())
   <div class="notice good" role="status"><strong>${done}</strong></div>
@@ -14,6 +17,14 @@
 @if(needsMore)
   @if(!waitingFor.isEmpty())
     <p>It is ${waitingFor}.</p>
+  @endif
+  @if(!recipients.isEmpty())
+    <p>This node can pass the secret to these nodes, if they are sealed and have their recorded keys:</p>
+    <ul>
+      @for(JsonNode recipient : recipients)
+        <li><strong>${recipient.path("node").asText()}</strong> at ${recipient.path("host").asText()}</li>
+      @endfor
+    </ul>
   @endif
   <form class="fields" method="post" action="/unseal">
     <div>

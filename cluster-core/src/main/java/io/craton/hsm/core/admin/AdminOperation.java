@@ -144,6 +144,12 @@ public enum AdminOperation {
             "/api/v1/ceremonies/transcript",
             CHANGE_CLUSTER_KEY,
             "Sign the transcript of the key ceremony whose shares are in use"),
+    UNSEAL_RECIPIENTS(
+            "cluster-key.unseal-recipients",
+            GET,
+            "/api/v1/cluster/unseal",
+            null,
+            "Show which nodes can receive a passphrase or share that is submitted to this node"),
     UNSEAL(
             "cluster-key.unseal",
             POST,

@@ -10,9 +10,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /** Delegates to the trust manager of the current material. Thread-safe. */
 final class CurrentTrustManager extends X509ExtendedTrustManager {
     private final Supplier<TlsMaterial> current;
+    private final RenewableTls.ServerCheck servers;
 
-    CurrentTrustManager(Supplier<TlsMaterial> current) {
+    CurrentTrustManager(Supplier<TlsMaterial> current, RenewableTls.ServerCheck servers) {
         this.current = current;
+        this.servers = servers;
     }
 
     @Override
@@ -47,6 +49,11 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         current.get().trust().checkServerTrusted(chain, authType, engine);
+        String host = String.valueOf(engine.getPeerHost());
+        if (!servers.accepts(host, engine.getPeerPort(), NodeCredential.of(chain[0]))) {
+            throw new CertificateException("the certificate at " + host + ":" + engine.getPeerPort()
+                    + " is not that of the member with this address, or its key was revoked");
+        }
     }
 
     @Override

@@ -36,6 +36,11 @@ public final class RenewableTls {
         void refused(TlsUse use, String reason);
     }
 
+    /** Decides whether the holder of a valid certificate is the node that was dialled. */
+    public interface ServerCheck {
+        boolean accepts(String host, int port, NodeCredential shown);
+    }
+
     /** The reason why the current files are not used. */
     public record Refusal(Instant at, String reason) {}
 
@@ -68,9 +73,10 @@ public final class RenewableTls {
     private final InstantSource clock;
     private final LongSupplier nanos;
     private final X509ExtendedKeyManager keys = new CurrentKeyManager(this::current);
-    private final X509ExtendedTrustManager trust = new CurrentTrustManager(this::current);
+    private final X509ExtendedTrustManager trust = new CurrentTrustManager(this::current, (_, _, _) -> true);
 
     private volatile Predicate<X509Certificate> enrolled = _ -> false;
+    private volatile MemberKeys memberKeys = MemberKeys.NONE;
 
     /** Guarded by this, like the fields below. */
     private TlsMaterial material;
@@ -107,6 +113,16 @@ public final class RenewableTls {
     /** For {@link TlsUse#ADMIN}: also accepts these client certificates, which need not have a CA. */
     public void alsoTrust(Predicate<X509Certificate> clients) {
         enrolled = clients;
+    }
+
+    /** For {@link TlsUse#NODE}: the keys that the cluster has recorded, as far as this node knows. Never blocks. */
+    public MemberKeys memberKeys() {
+        return memberKeys;
+    }
+
+    /** Takes effect with the next message on every connection between nodes. */
+    public void adopt(MemberKeys recorded) {
+        memberKeys = recorded;
     }
 
     private boolean isEnrolled(X509Certificate certificate) {
@@ -165,6 +181,11 @@ public final class RenewableTls {
     /** For libraries that never replace their context: trusts the latest CAs in each handshake. */
     public X509ExtendedTrustManager trustManager() {
         return trust;
+    }
+
+    /** Like {@link #trustManager()}, and also checks which node has answered a connection of an {@code SSLEngine}. */
+    public X509ExtendedTrustManager trustManager(ServerCheck servers) {
+        return new CurrentTrustManager(this::current, servers);
     }
 
     public synchronized Status status() {

@@ -160,4 +160,9 @@ public final class TestAuthority {
             throw new IllegalStateException(e);
         }
     }
+
+    /** What the certificate in these files says about its holder. */
+    public static NodeCredential credential(TlsFiles files) {
+        return NodeCredential.of(PemFiles.certificates(files.certificate()).getFirst());
+    }
 }

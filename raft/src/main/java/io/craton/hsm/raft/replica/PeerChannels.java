@@ -1,8 +1,6 @@
 package io.craton.hsm.raft.replica;
 
-import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.RaftPeer;
-import io.craton.hsm.raft.RaftSettings;
 import java.util.Objects;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -15,9 +13,8 @@ final class PeerChannels {
     /** Null on a standalone node, which has no peers. */
     private final @Nullable SslContext tls;
 
-    PeerChannels(RaftSettings settings) {
-        RenewableTls material = settings.tls();
-        this.tls = material == null ? null : GrpcUtil.buildSslContextForClient(PeerTls.clientConfig(material));
+    PeerChannels(@Nullable PeerCertificates peers) {
+        this.tls = peers == null ? null : GrpcUtil.buildSslContextForClient(PeerTls.clientConfig(peers));
     }
 
     /** Does not block. Answers are handled on the network thread. */

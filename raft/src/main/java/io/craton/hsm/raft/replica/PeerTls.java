@@ -41,8 +41,8 @@ final class PeerTls extends SslContext {
     }
 
     /** The client TLS configuration for connecting to peers. */
-    static GrpcTlsConfig clientConfig(RenewableTls tls) {
-        return new GrpcTlsConfig(tls.keyManager(), tls.trustManager(), true);
+    static GrpcTlsConfig clientConfig(PeerCertificates peers) {
+        return new GrpcTlsConfig(peers.tls().keyManager(), peers.tls().trustManager(peers::isDialled), true);
     }
 
     private static SslContext contextOf(RenewableTls tls) {

@@ -1,6 +1,6 @@
 package io.craton.hsm.raft.replica;
 
-import io.craton.hsm.core.tls.NodeNames;
+import io.craton.hsm.core.tls.NodeCredential;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +77,7 @@ record PeersOnly(
             return refused(call, "this port serves only the Raft peer protocol");
         }
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        Optional<NodeNames> presented = session == null ? Optional.empty() : PeerCertificates.presented(session);
+        Optional<NodeCredential> presented = session == null ? Optional.empty() : PeerCertificates.presented(session);
         Set<String> senders = new HashSet<>();
         return presented.isEmpty()
                 ? refused(call, "a node certificate is required")
@@ -86,10 +86,10 @@ record PeersOnly(
     }
 
     /**
-     * @param senders those of the call's earlier shared heartbeats. Each is checked once, because a replica accepts such
-     *     a heartbeat only from its current leader or follower.
+     * @param senders those of the call's earlier shared heartbeats. Their membership is checked once, because a replica
+     *     accepts such a heartbeat only from its current leader or follower.
      */
-    private Optional<Status> refusal(NodeNames presented, Set<String> senders, Object message) {
+    private Optional<Status> refusal(NodeCredential presented, Set<String> senders, Object message) {
         boolean isGenuine = switch (message) {
             case RequestVoteRequestProto vote -> peers.isGenuine(presented, vote.getServerRequest(), true);
             case AppendEntriesRequestProto append -> peers.isGenuine(presented, append.getServerRequest(), false);
@@ -98,13 +98,15 @@ record PeersOnly(
             case ReadIndexRequestProto read -> peers.isGenuine(presented, read.getServerRequest(), false);
             case RaftRpcRequestProto termQuery -> peers.isGenuine(presented, termQuery, false);
             case SharedHeartbeat heartbeat ->
-                !senders.add(heartbeat.sender()) || peers.isGenuine(presented, heartbeats.origin(heartbeat), false);
+                senders.add(heartbeat.sender())
+                        ? peers.isGenuine(presented, heartbeats.origin(heartbeat), false)
+                        : peers.hasKeyOf(heartbeat.sender(), presented);
             default -> false;
         };
         return isGenuine
                 ? Optional.empty()
                 : Optional.of(Status.PERMISSION_DENIED.withDescription(
-                        "the certificate does not belong to the member named in the message"));
+                        "the certificate does not belong to the member named in the message, or its key was revoked"));
     }
 
     private static <Q, R> ServerCall.Listener<Q> refused(ServerCall<Q, R> call, String reason) {

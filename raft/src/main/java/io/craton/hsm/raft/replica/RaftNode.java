@@ -190,6 +190,14 @@ public final class RaftNode implements AutoCloseable {
         return server.wasRemoved();
     }
 
+    /**
+     * Makes later calls to other nodes use new connections. Call when this node's key has changed, because the others
+     * are going to refuse the old one, also on open connections. Does not block.
+     */
+    public void reconnect() {
+        server.reconnect();
+    }
+
     RaftSettings settings() {
         return settings;
     }

@@ -1,6 +1,5 @@
 package io.craton.hsm.raft.replica;
 
-import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.storage.LogCheck;
 import java.io.File;
@@ -25,13 +24,14 @@ final class RatisConfiguration {
 
     private RatisConfiguration() {}
 
-    static Parameters parameters(RenewableTls tls, NodeTransport.Node node, PeerCertificates peers, TermService terms) {
+    static Parameters parameters(NodeTransport.Node node, PeerCertificates peers, TermService terms) {
         Parameters parameters = new Parameters();
         NodeTransport.set(parameters, node);
-        GrpcConfigKeys.TLS.setConf(parameters, PeerTls.clientConfig(tls));
+        GrpcConfigKeys.TLS.setConf(parameters, PeerTls.clientConfig(peers));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                new PeersOnly(new PeerTls(tls), peers, node.recoveries(), node.leaders(), terms, node.heartbeats()));
+                new PeersOnly(
+                        new PeerTls(peers.tls()), peers, node.recoveries(), node.leaders(), terms, node.heartbeats()));
         return parameters;
     }
 

@@ -38,6 +38,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +77,9 @@ final class RatisServer implements AutoCloseable {
         this.recoveries = new Recoveries(settling);
         this.timeouts = new AdaptiveTimeouts(ElectionTimeouts.of(settings), followers);
         this.timers = new LearnerTimers(new ThreadGroup(settings.self()));
-        PeerChannels channels = new PeerChannels(settings);
+        RenewableTls tls = settings.tls();
+        PeerCertificates peers = tls == null ? null : new PeerCertificates(settings, tls, replicas::values);
+        PeerChannels channels = new PeerChannels(peers);
         this.elections = new ElectionTimers(recoveries, timeouts.leaders());
         this.heartbeats = new SharedHeartbeats(settings, channels, elections);
         this.terms = new TermClient(settings, channels);
@@ -86,7 +89,7 @@ final class RatisServer implements AutoCloseable {
                 .setStateMachineRegistry(this::machine)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RatisConfiguration.properties(settings))
-                .setParameters(parameters())
+                .setParameters(parameters(peers))
                 .build();
     }
 
@@ -157,6 +160,13 @@ final class RatisServer implements AutoCloseable {
 
     DataDirectory directory() {
         return directory;
+    }
+
+    /** The streams of heartbeats and term queries need no help: they open a new connection after any failure. */
+    void reconnect() {
+        if (server.getServerRpc() instanceof VotingRpc rpc) {
+            RatisChannels.reconnect(rpc.services());
+        }
     }
 
     TermClient terms() {
@@ -286,12 +296,10 @@ final class RatisServer implements AutoCloseable {
         return machine;
     }
 
-    private Parameters parameters() {
-        RenewableTls tls = settings.tls();
-        return tls == null
+    private Parameters parameters(@Nullable PeerCertificates peers) {
+        return peers == null
                 ? new Parameters()
                 : RatisConfiguration.parameters(
-                        tls,
                         new NodeTransport.Node(
                                 followers,
                                 recoveries,
@@ -299,7 +307,7 @@ final class RatisServer implements AutoCloseable {
                                 heartbeats,
                                 ElectionTimeouts.of(settings),
                                 () -> removed = true),
-                        new PeerCertificates(group -> PeerCertificates.Known.of(group, replicas.values(), settings)),
+                        peers,
                         new TermService(settings.self(), this::reportedTerm));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.lease.TermRound;
+import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TestDialler;
@@ -13,12 +14,16 @@ import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.membership.MembershipChange;
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLSocket;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -96,6 +101,47 @@ class PeerCallsTest {
                 assertDenied(() -> append(settings, other, 9, RaftLog.INVALID_LOG_INDEX));
             }
             assertThat(node.status(G1).term()).isLessThan(9);
+        }
+    }
+
+    @Test
+    void refusesARevokedKeyAndTheCertificateOfAnotherNodeAtAMembersHost() {
+        TestCluster.found(directory.resolve("keys"));
+        RaftSettings settings = settings("keys");
+        RenewableTls own = Objects.requireNonNull(settings.tls());
+        TlsFiles renewed = authority.issue("renewed", "IP:127.0.0.1,DNS:" + CANDIDATE);
+        try (RaftNode node = RaftNode.start(settings)) {
+            own.adopt(MemberKeys.NONE
+                    .recording(CANDIDATE, TestAuthority.credential(candidate))
+                    .recording(CANDIDATE, TestAuthority.credential(renewed)));
+
+            assertThat(term(settings, renewed)).isNotNegative();
+            for (TlsFiles stolen : List.of(candidate, authority.issue(REMOVED))) {
+                assertDenied(() -> append(settings, stolen, 9, RaftLog.INVALID_LOG_INDEX));
+                assertDenied(() -> call(settings, stolen, stub -> stub.requestVote(vote())));
+                assertDenied(() -> sendHeartbeats(settings, stolen, CANDIDATE));
+            }
+            assertDenied(() -> append(settings, tls, "n1", 9, RaftLog.INVALID_LOG_INDEX));
+            assertThat(node.status(G1).term()).isLessThan(9);
+        }
+    }
+
+    @Test
+    void connectsOnlyToTheKeyOfTheMemberAtAnAddress() throws IOException {
+        TestCluster.found(directory.resolve("dialling"));
+        RaftSettings settings = settings("dialling");
+        RaftPeer dialled = settings.peers().getLast();
+        try (ServerSocket impostor = TestAuthority.tls(authority.issue("n8"))
+                        .context()
+                        .getServerSocketFactory()
+                        .createServerSocket(dialled.raftPort());
+                RaftNode _ = RaftNode.start(settings)) {
+            impostor.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+            try (SSLSocket connection = (SSLSocket) impostor.accept()) {
+                connection.setHandshakeApplicationProtocolSelector((_, _) -> "h2");
+
+                assertThatThrownBy(connection::startHandshake).isInstanceOf(IOException.class);
+            }
         }
     }
 

@@ -1,14 +1,14 @@
 package io.craton.hsm.actors.system;
 
-import io.craton.hsm.core.tls.NodeNames;
+import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.core.tls.NodeCredential;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -17,7 +17,7 @@ import org.apache.pekko.remote.ArteryControlFormats.UniqueAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that every frame on an incoming connection comes from the node named in the peer's certificate, and that this
+ * Checks that every frame on an incoming connection comes from the node whose key the peer has, and that this
  * node is still a member. Pekko trusts the origin that a frame claims, so without this check one node could impersonate
  * another, and a removed node could keep using its connections. Frames have the layout of Artery over TCP (Pekko 1.x,
  * {@code TcpFraming} and {@code EnvelopeBuffer}) with compression off ({@code node.conf}). Not thread-safe.
@@ -44,8 +44,9 @@ final class FrameOrigins implements WatchedEngine.Watch {
     }
 
     private final Roster roster;
+    private final Supplier<MemberKeys> recorded;
     private final Incarnations incarnations;
-    private @Nullable NodeNames shown;
+    private @Nullable NodeCredential shown;
 
     /** The part that is being read into {@code read}. */
     private Part part = Part.CONNECTION;
@@ -59,33 +60,19 @@ final class FrameOrigins implements WatchedEngine.Watch {
     /** The inputs of the last successful check, which nearly every frame repeats. */
     private List<NodeAddress> checkedNodes = List.of();
 
+    private MemberKeys checkedKeys = MemberKeys.NONE;
     private long checkedIncarnation;
 
     /** @param incarnations shared by all connections of this node */
-    FrameOrigins(Roster roster, Incarnations incarnations) {
+    FrameOrigins(Roster roster, Supplier<MemberKeys> recorded, Incarnations incarnations) {
+        this.recorded = recorded;
         this.roster = roster;
         this.incarnations = incarnations;
     }
 
-    /** The names in the peer's certificate. */
-    static NodeNames names(SSLSession session) throws SSLPeerUnverifiedException {
-        try {
-            return NodeNames.of((X509Certificate) session.getPeerCertificates()[0]);
-        } catch (CertificateParsingException e) {
-            throw unverified("the names in the peer's certificate cannot be read");
-        }
-    }
-
     /** Whether the certificate belongs to a current member of the cluster. */
-    static boolean isOfMember(NodeNames names, List<NodeAddress> nodes) {
-        List<NodeNames.Node> all = named(nodes);
-        return nodes.stream().anyMatch(node -> names.belongTo(node.name(), all));
-    }
-
-    private static List<NodeNames.Node> named(List<NodeAddress> nodes) {
-        return nodes.stream()
-                .map(node -> new NodeNames.Node(node.name(), node.host()))
-                .toList();
+    static boolean isOfMember(NodeCredential shown, List<NodeAddress> nodes, MemberKeys keys) {
+        return nodes.stream().anyMatch(node -> keys.accepts(node.name(), shown));
     }
 
     private static SSLPeerUnverifiedException unverified(String reason) {
@@ -98,10 +85,10 @@ final class FrameOrigins implements WatchedEngine.Watch {
 
     @Override
     public void inspect(SSLSession session, ByteBuffer decrypted) throws SSLException {
-        NodeNames names = shown;
-        if (names == null) {
-            names = names(session);
-            shown = names;
+        NodeCredential credential = shown;
+        if (credential == null) {
+            credential = NodeCredential.ofPeer(session);
+            shown = credential;
         }
         while (decrypted.hasRemaining()) {
             if (toSkip > 0) {
@@ -114,7 +101,7 @@ final class FrameOrigins implements WatchedEngine.Watch {
                 read.position(read.position() + bytes);
                 decrypted.position(decrypted.position() + bytes);
                 if (!read.hasRemaining()) {
-                    next(names, read);
+                    next(credential, read);
                 }
             }
         }
@@ -125,7 +112,7 @@ final class FrameOrigins implements WatchedEngine.Watch {
         read = buffer(bytes);
     }
 
-    private void next(NodeNames names, ByteBuffer whole) throws SSLException {
+    private void next(NodeCredential credential, ByteBuffer whole) throws SSLException {
         switch (part) {
             case CONNECTION -> expect(Part.LENGTH, LENGTH_BYTES);
             case LENGTH -> {
@@ -136,7 +123,7 @@ final class FrameOrigins implements WatchedEngine.Watch {
                 expect(Part.HEADER, HEADER_BYTES);
             }
             case HEADER -> {
-                checkIncarnation(names, whole.getLong(INCARNATION_AT));
+                checkIncarnation(credential, whole.getLong(INCARNATION_AT));
                 if (whole.getInt(SERIALIZER_AT) == CONTROL_SERIALIZER) {
                     expect(Part.CONTROL_FRAME, frameBytes);
                     read.put(whole.flip());
@@ -148,26 +135,28 @@ final class FrameOrigins implements WatchedEngine.Watch {
             case CONTROL_FRAME -> {
                 Optional<UniqueAddress> claimed = claimed(whole);
                 if (claimed.isPresent()) {
-                    checkClaim(names, claimed.get());
+                    checkClaim(credential, claimed.get());
                 }
                 expect(Part.LENGTH, LENGTH_BYTES);
             }
         }
     }
 
-    private void checkIncarnation(NodeNames names, long incarnation) throws SSLException {
+    private void checkIncarnation(NodeCredential credential, long incarnation) throws SSLException {
         List<NodeAddress> nodes = roster.nodes();
-        if (nodes.equals(checkedNodes) && incarnation == checkedIncarnation) {
+        MemberKeys keys = recorded.get();
+        if (nodes.equals(checkedNodes) && keys.equals(checkedKeys) && incarnation == checkedIncarnation) {
             return;
         }
-        if (!isOfMember(names, nodes)) {
+        if (!isOfMember(credential, nodes, keys)) {
             throw unverified("the peer's certificate no longer belongs to a node of this cluster");
         }
         Optional<String> owner = incarnations.nodeOf(incarnation);
-        if (owner.isPresent() && !names.belongTo(owner.get(), named(nodes))) {
+        if (owner.isPresent() && !keys.accepts(owner.get(), credential)) {
             throw unverified("the peer sent a frame as " + owner.get() + " without that node's certificate");
         }
         checkedNodes = nodes;
+        checkedKeys = keys;
         checkedIncarnation = incarnation;
     }
 
@@ -195,14 +184,14 @@ final class FrameOrigins implements WatchedEngine.Watch {
         }
     }
 
-    private void checkClaim(NodeNames names, UniqueAddress claimed) throws SSLException {
+    private void checkClaim(NodeCredential credential, UniqueAddress claimed) throws SSLException {
         List<NodeAddress> nodes = roster.nodes();
         String host = claimed.getAddress().getHostname();
         int port = claimed.getAddress().getPort();
         Optional<String> node = nodes.stream()
                 .filter(each -> each.host().equals(host) && each.actorPort() == port)
                 .map(NodeAddress::name)
-                .filter(name -> names.belongTo(name, named(nodes)))
+                .filter(name -> recorded.get().accepts(name, credential))
                 .findFirst();
         if (node.isEmpty()) {
             throw unverified("the peer sent a message as " + host + ":" + port + " without that node's certificate");

@@ -1,7 +1,9 @@
 package io.craton.hsm.actors.system;
 
+import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFailure;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -13,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import scala.Option;
 
 /**
- * Mutual TLS 1.3 between nodes, with certificates from the cluster's CA. The client checks that the certificate matches
- * the host that it dialled (RFC 9525). The server checks that the certificate belongs to a current member, and for
+ * Mutual TLS 1.3 between nodes, with certificates from the cluster's CA. The client checks that the certificate belongs
+ * to the member that it dialled. The server checks that the certificate belongs to a current member, and for
  * every message that it still does and matches the claimed sender. Thread-safe.
  */
 final class NodeTlsEngines implements SSLEngineProvider {
@@ -43,7 +45,7 @@ final class NodeTlsEngines implements SSLEngineProvider {
         SSLParameters parameters = parameters(engine);
         parameters.setNeedClientAuth(true);
         engine.setSSLParameters(parameters);
-        FrameOrigins origins = new FrameOrigins(roster, incarnations);
+        FrameOrigins origins = new FrameOrigins(roster, tls::memberKeys, incarnations);
         return new WatchedEngine(engine, (session, decrypted) -> {
             try {
                 origins.inspect(session, decrypted);
@@ -79,19 +81,31 @@ final class NodeTlsEngines implements SSLEngineProvider {
         return parameters;
     }
 
-    /** The handshake has checked the server's name already. */
     @Override
     public Option<Throwable> verifyClientSession(String hostname, SSLSession session) {
-        return Option.empty();
+        return verify(
+                session,
+                roster.nodes().stream()
+                        .filter(node -> node.host().equals(hostname) && node.actorPort() == session.getPeerPort())
+                        .toList(),
+                "the certificate at " + hostname + ":" + session.getPeerPort()
+                        + " is not that of the member with this address, or its key was revoked");
     }
 
     @Override
     public Option<Throwable> verifyServerSession(String hostname, SSLSession session) {
+        return verify(
+                session,
+                roster.nodes(),
+                "the peer's certificate does not belong to a node of this cluster, or its key was revoked");
+    }
+
+    private Option<Throwable> verify(SSLSession session, List<NodeAddress> candidates, String refusal) {
         try {
-            if (FrameOrigins.isOfMember(FrameOrigins.names(session), roster.nodes())) {
+            if (FrameOrigins.isOfMember(NodeCredential.ofPeer(session), candidates, tls.memberKeys())) {
                 return Option.empty();
             }
-            throw new SSLPeerUnverifiedException("the peer's certificate does not belong to a node of this cluster");
+            throw new SSLPeerUnverifiedException(refusal);
         } catch (SSLPeerUnverifiedException e) {
             report(e);
             return Option.apply(e);

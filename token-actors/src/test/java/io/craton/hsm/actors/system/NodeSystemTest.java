@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.core.Waiting;
+import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import java.io.IOException;
@@ -163,6 +164,24 @@ class NodeSystemTest {
             doesNotReach(removed, "n1");
             cluster.nodes().add(address);
             reaches(removed, "n1");
+        }
+    }
+
+    @Test
+    void refusesARevokedKeyOnOpenConnections(@TempDir Path folder) {
+        try (TestCluster cluster = new TestCluster(folder, 2)) {
+            NodeSystem target = cluster.start("n1");
+            TlsFiles stolen = cluster.authority().issue("n2");
+            NodeSystem thief = cluster.start("n2", TestAuthority.tls(stolen));
+            reaches(thief, "n1");
+
+            target.settings()
+                    .tls()
+                    .adopt(MemberKeys.NONE
+                            .recording("n2", TestAuthority.credential(stolen))
+                            .revoking("n2"));
+
+            doesNotReach(thief, "n1");
         }
     }
 

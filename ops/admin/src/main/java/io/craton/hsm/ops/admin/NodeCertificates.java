@@ -8,6 +8,7 @@ import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.core.tls.TlsMaterial;
 import io.craton.hsm.core.tls.TlsUse;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.members.MemberKeysFile;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -44,11 +45,13 @@ public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, 
     /** @throws io.craton.hsm.core.tls.TlsFilesException with a one-line message if a file is unusable */
     public static NodeCertificates open(NodeConfiguration configuration) {
         NodeConfiguration.Tls tls = configuration.tls();
+        RenewableTls node = RenewableTls.open(
+                TlsUse.NODE,
+                new TlsFiles(tls.ca(), tls.certificate(), tls.privateKey(), tls.revocationLists()),
+                REPORT);
+        node.adopt(new MemberKeysFile(configuration.node().dataDirectory()).read());
         return new NodeCertificates(
-                RenewableTls.open(
-                        TlsUse.NODE,
-                        new TlsFiles(tls.ca(), tls.certificate(), tls.privateKey(), tls.revocationLists()),
-                        REPORT),
+                node,
                 configuration.admin().map(NodeCertificates::open),
                 configuration.gateway().network().map(NodeCertificates::open));
     }

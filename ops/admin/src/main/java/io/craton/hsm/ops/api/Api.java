@@ -55,8 +55,7 @@ public final class Api {
                         new ClusterKeyResource(node).routes(),
                         new KeyProtectionResource(node).routes(),
                         new CeremonyResource(node).routes(),
-                        List.<Route<?, ?>>of(
-                                UnsealResource.route(() -> node.keyProtection().map(KeyProtectionService::unsealing))),
+                        UnsealResource.routes(() -> node.keyProtection().map(KeyProtectionService::unsealing)),
                         new NodeResource(node, cluster).routes(),
                         new BackupResource(node).routes(),
                         new AuditResource(node).routes(),

@@ -38,7 +38,7 @@ public final class SealedApi {
 
     public static List<Route<?, ?>> routes(UnsealService service, Supplier<String> waitingFor) {
         List<Route<?, ?>> routes = new ArrayList<>(healthRoutes(waitingFor));
-        routes.add(UnsealResource.route(() -> Optional.of(service)));
+        routes.addAll(UnsealResource.routes(() -> Optional.of(service)));
         routes.add(new Route<>(
                 AdminOperation.METRICS_READ,
                 Access.Open.OPEN,

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.ops.api.Route.Nothing;
+import io.craton.hsm.ops.keyring.unseal.SealedPeers;
 import io.craton.hsm.ops.keyring.unseal.UnsealService;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +36,25 @@ final class UnsealResource {
             List<String> sealed,
             String words) {}
 
-    static Route<Submission, Progress> route(Supplier<Optional<UnsealService>> service) {
-        return new Route<>(
-                AdminOperation.UNSEAL,
-                Submission.class,
-                Progress.class,
-                call -> service.get().map(it -> submit(it, call)).orElseGet(ServingNode::unavailable));
+    static List<Route<?, ?>> routes(Supplier<Optional<UnsealService>> service) {
+        return List.of(
+                new Route<>(
+                        AdminOperation.UNSEAL_RECIPIENTS,
+                        Nothing.class,
+                        SealedPeers.Recipients.class,
+                        _ -> service.get().map(UnsealResource::recipients).orElseGet(ServingNode::unavailable)),
+                new Route<>(
+                        AdminOperation.UNSEAL,
+                        Submission.class,
+                        Progress.class,
+                        call -> service.get().map(it -> submit(it, call)).orElseGet(ServingNode::unavailable)));
+    }
+
+    private static RouteResult<SealedPeers.Recipients> recipients(UnsealService service) {
+        return service.recipients()
+                .map(RouteResult::of)
+                .orElseGet(() -> RouteResult.refused(
+                        ProblemKind.CONFLICT, "This node's key file is not protected; use the sealed node."));
     }
 
     private static RouteResult<Progress> submit(UnsealService service, ApiCall<Submission> call) {

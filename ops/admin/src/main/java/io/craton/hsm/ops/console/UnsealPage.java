@@ -114,7 +114,17 @@ public final class UnsealPage {
                 "needsMore",
                 needsMore,
                 "problem",
-                problem);
+                problem,
+                "recipients",
+                recipients(context));
         Response.html(context, new Page(status, templates.apply("unseal.jte", values)));
+    }
+
+    /** The other nodes that can receive the secret. Empty if this node's key file is not protected. */
+    private List<JsonNode> recipients(Context context) {
+        UnauthenticatedCaller caller = new UnauthenticatedCaller(context.ip(), List.of(), Optional.empty());
+        return api.get(caller, AdminOperation.UNSEAL_RECIPIENTS, Map.of()) instanceof Reply.Answered(JsonNode answer)
+                ? answer.path("others").valueStream().toList()
+                : List.of();
     }
 }

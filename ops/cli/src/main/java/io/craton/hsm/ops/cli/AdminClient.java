@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,12 @@ final class AdminClient {
     /** From now on, waits long enough for operations whose time grows with the data, such as backups. */
     AdminClient patient() {
         readTimeout = PATIENT_TIMEOUT;
+        return this;
+    }
+
+    /** From now on, sends nothing to a node that shows one of these keys, given by their fingerprints. */
+    AdminClient distrusting(Set<String> keys) {
+        transport.distrust(keys);
         return this;
     }
 

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -24,6 +25,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -74,6 +76,7 @@ final class ApiTransport {
 
     private final SSLSocketFactory sockets;
     private final Optional<String> token;
+    private volatile Set<String> revokedKeys = Set.of();
 
     /** @param token bearer token of a saved sign-in */
     ApiTransport(ConnectionSettings settings, Optional<String> token) throws CliException {
@@ -89,6 +92,7 @@ final class ApiTransport {
             HttpsURLConnection connection = open(endpoint, request);
             headers.forEach(connection::setRequestProperty);
             connection.connect();
+            requireUnrevoked(connection, endpoint);
             isConnected = true;
             if (request.body().length > 0) {
                 try (OutputStream out = connection.getOutputStream()) {
@@ -98,6 +102,23 @@ final class ApiTransport {
             return withExplanation(answer(connection, endpoint), request.path());
         } catch (IOException e) {
             throw explain(endpoint, e, isConnected);
+        }
+    }
+
+    /** @param keys in the form of {@link NodeCredential#key} */
+    void distrust(Set<String> keys) {
+        revokedKeys = Set.copyOf(keys);
+    }
+
+    private void requireUnrevoked(HttpsURLConnection connection, String endpoint) throws IOException, CliException {
+        if (!revokedKeys.isEmpty()
+                && connection.getServerCertificates()[0] instanceof X509Certificate shown
+                && revokedKeys.contains(NodeCredential.of(shown).key())) {
+            connection.disconnect();
+            throw new CliException(
+                    ExitCode.DENIED,
+                    endpoint + " shows a key that the cluster has revoked, and was sent nothing; find out who runs it,"
+                            + " and use --endpoint to choose another node");
         }
     }
 

@@ -23,7 +23,8 @@ final class NodeCommands {
     private NodeCommands() {}
 
     private static String removal(String node) {
-        return "This removes " + node + " from the cluster. It can join again only without its data.";
+        return "This removes " + node
+                + " from the cluster. Its key is revoked: it can join again only with a new certificate and without its data.";
     }
 
     /** Address options of a new node. */

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.NodeCredential;
+import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.cli.ConnectionSettings.ClientKey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,18 @@ class AdminClientTest {
             assertThatThrownBy(() -> client.call(AdminOperation.CLUSTER_SHOW))
                     .hasMessageContaining("the response is incomplete");
             assertThat(requests).hasSize(2 * AdminClient.MAX_CONNECTIONS);
+        }
+    }
+
+    @Test
+    void sendsNothingToARevokedKey() throws Exception {
+        String shown = NodeCredential.of(
+                        PemFiles.certificates(key.certificate()).getFirst())
+                .key();
+        try (TrainingServer node = node(ANSWER)) {
+            assertThatThrownBy(() -> change(client(node.endpoint()).distrusting(Set.of(shown))))
+                    .hasMessageContaining("a key that the cluster has revoked");
+            assertThat(sent("Idempotency-Key")).isEmpty();
         }
     }
 

@@ -47,6 +47,7 @@ public final class MembershipReconciler {
     private record Read(long term, Leaving leaving) {}
 
     private final RaftNode raft;
+    private final MemberKeyService keys;
     private final Supplier<List<NodeAnswer>> nodes;
     private final Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed;
     private final Map<GroupId, LearnerTracker> caughtUp = new HashMap<>();
@@ -61,9 +62,11 @@ public final class MembershipReconciler {
      */
     public MembershipReconciler(
             RaftNode raft,
+            MemberKeyService keys,
             Supplier<List<NodeAnswer>> nodes,
             Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed) {
         this.raft = raft;
+        this.keys = keys;
         this.nodes = nodes;
         this.agreed = agreed;
     }
@@ -198,7 +201,7 @@ public final class MembershipReconciler {
                         .isPresent());
     }
 
-    /** Completes each pending removal whose node has left all groups. */
+    /** Completes each pending removal whose node has left all groups, and revokes its key. */
     private void clear(List<NodeAnswer> answers) {
         Set<String> members = names(GroupId.META);
         for (String name : leaving().keySet()) {
@@ -212,6 +215,7 @@ public final class MembershipReconciler {
         try {
             Optional<AgreedState<Leaving, LeavingEvent>> state = agreed.get();
             if (state.isPresent()) {
+                keys.revoke(event.node());
                 state.get().change(AGREEMENT_TIMEOUT, now -> new AgreedState.Change<>(List.of(event), event));
                 LOG.info("node {} has been removed from all groups", event.node());
             }

@@ -14,10 +14,6 @@ import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.membership.MembershipRules;
 import io.craton.hsm.raft.replica.RaftNode;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,9 +39,6 @@ public final class MembershipService {
     /** Shorter than the timeout of the node that forwards the request. */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(8);
 
-    /** Together with {@link #CHANGE_TIMEOUT}, shorter than the timeout of the node that forwards the request. */
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-
     /** Total timeout for a removal request; shorter than the timeout of the node that forwards it. */
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(11);
 
@@ -58,6 +51,7 @@ public final class MembershipService {
     private static final Executor THREADS = Thread.ofVirtual().name("craton-members-", 0)::start;
 
     private final RaftNode raft;
+    private final MemberKeyService keys;
     private final MembershipReconciler reconciler;
     private final Supplier<List<NodeAnswer>> nodes;
     private final Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed;
@@ -65,10 +59,12 @@ public final class MembershipService {
     /** See {@link MembershipReconciler} for the parameters. */
     public MembershipService(
             RaftNode raft,
+            MemberKeyService keys,
             MembershipReconciler reconciler,
             Supplier<List<NodeAnswer>> nodes,
             Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed) {
         this.raft = raft;
+        this.keys = keys;
         this.reconciler = reconciler;
         this.nodes = nodes;
         this.agreed = agreed;
@@ -98,23 +94,16 @@ public final class MembershipService {
         }
         boolean isMember = raft.members(GroupId.META).stream()
                 .anyMatch(member -> member.name().equals(peer.name()));
-        return CompletableFuture.supplyAsync(() -> isMember ? Optional.<String>empty() : unreachable(peer), THREADS)
-                .thenCompose(reason -> reason.isPresent()
-                        ? CompletableFuture.completedStage(MembersAnswer.refused(reason.get()))
-                        : addLearner(peer));
+        return CompletableFuture.supplyAsync(() -> isMember ? Optional.<MembersAnswer>empty() : admit(peer), THREADS)
+                .thenCompose(refusal ->
+                        refusal.isPresent() ? CompletableFuture.completedStage(refusal.get()) : addLearner(peer));
     }
 
-    /**
-     * Why the Raft port of a new node does not accept a connection. Unlike a change that times out, this refusal is
-     * known to have had no effect, so it does not use up an approval.
-     */
-    static Optional<String> unreachable(RaftPeer peer) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(peer.host(), peer.raftPort()), (int) CONNECT_TIMEOUT.toMillis());
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("cannot connect to " + peer.name() + " at " + peer.address()
-                    + "; it is not running yet, or a firewall blocks the port");
+    private Optional<MembersAnswer> admit(RaftPeer peer) {
+        try {
+            return keys.admit(peer).map(MembersAnswer::refused);
+        } catch (AgreedState.UnavailableException e) {
+            return Optional.of(MembersAnswer.unavailable(String.valueOf(e.getMessage())));
         }
     }
 

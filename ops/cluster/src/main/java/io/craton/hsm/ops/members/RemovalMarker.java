@@ -37,6 +37,6 @@ public final class RemovalMarker {
     /** The one-line error shown when a removed node is started. */
     public String message(String node) {
         return "node " + node + " was removed from the cluster; before you add it again, run: mv " + directory + " "
-                + directory + ".removed";
+                + directory + ".removed, and renew its certificate";
     }
 }

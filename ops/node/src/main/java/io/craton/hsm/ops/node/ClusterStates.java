@@ -26,6 +26,7 @@ import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
+import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
 import io.craton.hsm.ops.operators.FormerTotpSeals;
@@ -46,6 +47,7 @@ final class ClusterStates {
             KeyReplacement.KIND,
             KeyProtectionService.KIND,
             Leaving.KIND,
+            MemberKeyService.KIND,
             DowningLeases.KIND,
             HeapExchange.KIND,
             SharedAlerts.KIND,
@@ -80,6 +82,7 @@ final class ClusterStates {
                 new AgreedJournal<>(
                         agreed.state(HeapExchange.KIND), HeapExchange.KIND, _ -> List.of(), NodeHeaps.Changed::new),
                 KeyProtectionService.journal(agreed),
+                MemberKeyService.journal(agreed),
                 AttestationService.journal(agreed, clusterKey),
                 new AgreedJournal<>(
                         agreed.state(ClusterUpgrade.KIND),

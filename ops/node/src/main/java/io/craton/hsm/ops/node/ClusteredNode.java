@@ -42,6 +42,8 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.members.MemberKeyService;
+import io.craton.hsm.ops.members.MemberKeysFile;
 import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -121,6 +123,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
         raft.addListener(majority);
         this.membership = new NodeMembership(
                 raft,
+                new MemberKeyService(
+                        raft,
+                        foundation.certificates().node(),
+                        new MemberKeysFile(configuration.node().dataDirectory()),
+                        () -> Optional.ofNullable(serving).map(ServingParts::memberKeys)),
                 groups,
                 NodeFoundation.peers(configuration),
                 configuration.node().dataDirectory(),

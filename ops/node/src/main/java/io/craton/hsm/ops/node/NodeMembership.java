@@ -5,6 +5,7 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
+import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.members.MembershipReconciler;
 import io.craton.hsm.ops.members.MembershipService;
 import io.craton.hsm.ops.members.MembershipStability;
@@ -55,6 +56,7 @@ final class NodeMembership implements AutoCloseable {
     private final GroupReports groups;
     private final MetaRoster roster;
     private final MembershipStability steady = new MembershipStability();
+    private final MemberKeyService keys;
     private final MembershipReconciler reconciler;
     private final MembershipService service;
     private final RemovalMarker mark;
@@ -66,22 +68,25 @@ final class NodeMembership implements AutoCloseable {
     private boolean timeoutsFailed;
 
     /**
+     * @param keys started and closed with this object
      * @param configured the nodes in the configuration file
      * @param nodes the last known status of all nodes
      * @param agreed the replicated set of pending removals; empty while it is unavailable
      */
     NodeMembership(
             RaftNode raft,
+            MemberKeyService keys,
             GroupReports groups,
             List<RaftPeer> configured,
             Path dataDirectory,
             Supplier<List<NodeAnswer>> nodes,
             Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed) {
         this.raft = raft;
+        this.keys = keys;
         this.groups = groups;
         this.roster = new MetaRoster(raft, configured);
-        this.reconciler = new MembershipReconciler(raft, nodes, agreed);
-        this.service = new MembershipService(raft, reconciler, nodes, agreed);
+        this.reconciler = new MembershipReconciler(raft, keys, nodes, agreed);
+        this.service = new MembershipService(raft, keys, reconciler, nodes, agreed);
         this.mark = new RemovalMarker(dataDirectory);
     }
 
@@ -94,6 +99,7 @@ final class NodeMembership implements AutoCloseable {
     }
 
     void begin(Host host) {
+        keys.start();
         var _ = worker.scheduleWithFixedDelay(
                 () -> poll(host), POLL_INTERVAL.toMillis(), POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         var _ = worker.scheduleWithFixedDelay(
@@ -196,5 +202,6 @@ final class NodeMembership implements AutoCloseable {
     @Override
     public void close() {
         worker.shutdownNow();
+        keys.close();
     }
 }

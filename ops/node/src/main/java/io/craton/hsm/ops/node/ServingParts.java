@@ -26,6 +26,7 @@ import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.ClusterLevel;
+import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -51,6 +52,7 @@ import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
+import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
@@ -377,6 +379,10 @@ final class ServingParts implements AutoCloseable {
 
     List<OperationUse> operations() {
         return node.operations();
+    }
+
+    AgreedState<MemberKeys, MemberKeyService.Replaced> memberKeys() {
+        return agreed.state(MemberKeyService.KIND);
     }
 
     /** The pending node removals. */

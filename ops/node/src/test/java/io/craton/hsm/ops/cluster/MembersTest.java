@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.Shell;
+import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.core.tls.NodeCredential;
+import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.members.MemberKeysFile;
 import io.craton.hsm.ops.node.ClusteredNode;
 import io.craton.hsm.ops.node.NodeStartException;
 import java.io.IOException;
@@ -89,6 +95,62 @@ class MembersTest {
                 .as("a node that restarts goes by its Raft configuration, not by its file")
                 .contains("n4")
                 .doesNotContain("n1");
+
+        returnsOnlyWithANewKey("n1");
+    }
+
+    private void returnsOnlyWithANewKey(String node) throws IOException {
+        Files.move(home.resolve(node).resolve("data"), home.resolve(node).resolve("data.removed"));
+        start(node);
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(add("n2", node).body()).contains("the cluster has revoked the key"));
+
+        renew(node);
+        Awaitility.await().atMost(PATIENCE).until(() -> add("n2", node).status() == 200);
+        awaitServing(node);
+    }
+
+    @Test
+    void everyNodeRevokesTheEarlierKeyOfARenewedNode() throws Exception {
+        NodeCredential first = credential("n1");
+        awaitStanding("n1", first, MemberKeys.Standing.RECORDED);
+
+        renew("n1", "n2", "n3");
+
+        for (String node : List.of("n1", "n2", "n3")) {
+            awaitStanding(node, credential(node), MemberKeys.Standing.RECORDED);
+        }
+        awaitStanding("n1", first, MemberKeys.Standing.REVOKED);
+        Objects.requireNonNull(running.remove("n3")).close();
+        renew("n3");
+        start("n3");
+        awaitStanding("n3", credential("n3"), MemberKeys.Standing.RECORDED);
+        awaitServing("n1", "n2", "n3");
+    }
+
+    private void renew(String... nodes) {
+        Shell.run(
+                Map.of("CRATON_HOME", home.toString()),
+                Stream.concat(
+                                Stream.of(Repository.resolve("bin/craton").toString(), "certificate", "renew"),
+                                Stream.of(nodes))
+                        .toArray(String[]::new));
+    }
+
+    private NodeCredential credential(String node) {
+        return NodeCredential.of(
+                PemFiles.certificates(home.resolve(node).resolve("node.pem")).getFirst());
+    }
+
+    private void awaitStanding(String node, NodeCredential shown, MemberKeys.Standing standing) {
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(running.keySet())
+                        .map(each -> new MemberKeysFile(home.resolve(each).resolve("data"))
+                                .read()
+                                .standing(node, shown))
+                        .containsOnly(standing));
     }
 
     private void restart(String node) {

@@ -2,13 +2,12 @@ package io.craton.hsm.ops.keyring.unseal;
 
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.Roster;
-import io.craton.hsm.core.tls.NodeNames;
+import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,17 +60,16 @@ record MemberTls(String self, Roster roster, RenewableTls tls) {
 
     /** The other members that the certificate of the other side belongs to. */
     List<String> membersAt(SSLSocket socket) throws IOException {
-        try {
-            NodeNames names = NodeNames.of((X509Certificate) socket.getSession().getPeerCertificates()[0]);
-            List<NodeNames.Node> all = roster.nodes().stream()
-                    .map(node -> new NodeNames.Node(node.name(), node.host()))
-                    .toList();
-            return others().stream()
-                    .map(NodeAddress::name)
-                    .filter(name -> names.belongTo(name, all))
-                    .toList();
-        } catch (CertificateParsingException e) {
-            throw new IOException("the names in the certificate cannot be read", e);
-        }
+        NodeCredential shown = NodeCredential.ofPeer(socket.getSession());
+        return others().stream()
+                .map(NodeAddress::name)
+                .filter(name -> tls.memberKeys().accepts(name, shown))
+                .toList();
+    }
+
+    /** Whether the other side may be sent secrets for {@code node}. A new certificate from the CA is not enough. */
+    boolean hasRecordedKey(String node, SSLSocket socket) throws IOException {
+        return tls.memberKeys().standing(node, NodeCredential.ofPeer(socket.getSession()))
+                == MemberKeys.Standing.RECORDED;
     }
 }

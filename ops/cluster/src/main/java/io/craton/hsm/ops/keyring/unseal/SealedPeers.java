@@ -5,6 +5,8 @@ import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;
@@ -51,6 +53,35 @@ public final class SealedPeers {
 
     MemberTls members() {
         return members;
+    }
+
+    /**
+     * Who can get a secret that is submitted to this node.
+     *
+     * @param node this node
+     * @param key the fingerprint of its key
+     * @param others the other members whose keys are recorded. Each gets the secret only if it is sealed and has the key
+     * @param revokedKeys the fingerprints of the keys that get nothing
+     */
+    public record Recipients(String node, String key, List<Recipient> others, List<String> revokedKeys) {}
+
+    /** @param key the SHA-256 digest of the node's SubjectPublicKeyInfo, in hexadecimal */
+    public record Recipient(String node, String host, String key) {}
+
+    /** Does not connect to any node. */
+    public Recipients recipients() {
+        MemberKeys keys = members.tls().memberKeys();
+        return new Recipients(
+                members.self(),
+                NodeCredential.of(members.tls().current().certificate()).key(),
+                members.others().stream()
+                        .flatMap(node -> keys.of(node.name()).stream()
+                                .map(key -> new Recipient(node.name(), node.host(), key.fingerprint())))
+                        .toList(),
+                keys.keys().stream()
+                        .filter(MemberKeys.Key::revoked)
+                        .map(MemberKeys.Key::fingerprint)
+                        .toList());
     }
 
     /** Those of {@code candidates} that are sealed. */
@@ -117,8 +148,15 @@ public final class SealedPeers {
                     LOG.warn("the certificate at the address of node {} is not that of this node", node.name());
                     return Optional.empty();
                 }
+                Request sent = request;
+                if (!(request instanceof UnsealProtocol.Describe) && !members.hasRecordedKey(node.name(), secured)) {
+                    LOG.warn(
+                            "node {} is sent no secret, because its key is not recorded; unseal it directly",
+                            node.name());
+                    sent = new UnsealProtocol.Describe();
+                }
                 // Unbuffered, so that no buffer keeps a secret.
-                UnsealProtocol.write(new DataOutputStream(secured.getOutputStream()), request);
+                UnsealProtocol.write(new DataOutputStream(secured.getOutputStream()), sent);
                 return Optional.of(UnsealProtocol.readReply(new DataInputStream(secured.getInputStream())));
             }
         } catch (IOException e) {

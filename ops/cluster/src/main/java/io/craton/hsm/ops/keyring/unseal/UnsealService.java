@@ -100,6 +100,16 @@ public final class UnsealService {
         return new UnsealService(() -> ProtectedKeyFile.read(keyFile), Optional.empty(), peers, trail, shareLifetime);
     }
 
+    /** Empty if this node's key file is not protected, so that strangers learn nothing about such a cluster. */
+    public Optional<SealedPeers.Recipients> recipients() {
+        try {
+            return file.get().map(_ -> peers.recipients());
+        } catch (ClusterKeyException e) {
+            LOG.debug("cannot read the key file: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
     /** Blocks for several seconds. The caller closes the secret. */
     public Result submit(Secret secret, String source, String request) {
         try {

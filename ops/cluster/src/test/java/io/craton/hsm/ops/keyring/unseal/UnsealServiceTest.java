@@ -10,6 +10,8 @@ import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.crypto.memory.SecretMemory;
@@ -41,6 +43,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +88,28 @@ class UnsealServiceTest {
     static void issueCertificates(@TempDir Path folder) {
         TestAuthority authority = TestAuthority.create(folder, "nodes");
         Stream.of("n1", "n2", "n3", "n9").forEach(name -> TLS.put(name, TestAuthority.tls(authority.issue(name))));
+        TLS.put("n3-renewed", TestAuthority.tls(authority.issue("renewed", "IP:127.0.0.1,DNS:n3")));
+    }
+
+    @BeforeEach
+    void recordKeys() {
+        MemberKeys keys = MemberKeys.NONE;
+        for (NodeAddress member : members) {
+            keys = keys.recording(member.name(), credential(member.name()));
+        }
+        adopt(keys);
+    }
+
+    private static RenewableTls tls(String certificate) {
+        return Objects.requireNonNull(TLS.get(certificate));
+    }
+
+    private static NodeCredential credential(String certificate) {
+        return NodeCredential.of(tls(certificate).current().certificate());
+    }
+
+    private static void adopt(MemberKeys keys) {
+        TLS.values().forEach(tls -> tls.adopt(keys));
     }
 
     @AfterEach
@@ -120,7 +145,7 @@ class UnsealServiceTest {
     }
 
     private SealedPeers peers(String node, String certificate) {
-        return new SealedPeers(node, () -> members, Objects.requireNonNull(TLS.get(certificate)), trail);
+        return new SealedPeers(node, () -> members, tls(certificate), trail);
     }
 
     private UnsealService sealed(String name, KeyLock lock) throws IOException {
@@ -221,6 +246,35 @@ class UnsealServiceTest {
         assertThat(submit(n1, share(1))).isEqualTo(new Accepted(1, 2, List.of(1), List.of(), List.of("n1")));
         assertThat(submit(stranger, share(2))).isEqualTo(new Accepted(2, 2, List.of(2), List.of(), List.of("n2")));
         assertThat(nodes.values()).allMatch(SealedNode::isSealed);
+    }
+
+    @Test
+    void sendsNothingToARevokedKeyAtTheAddressAndUnderTheNameOfAMember() throws IOException {
+        KeyLock lock = passphrase();
+        UnsealService n1 = sealed("n1", lock);
+        sealed("n3", lock);
+        adopt(tls("n1").memberKeys().revoking("n3").recording("n3", credential("n3-renewed")));
+
+        assertThat(n1.recipients().orElseThrow().others())
+                .extracting(SealedPeers.Recipient::key)
+                .containsExactly(
+                        credential("n2").key(), credential("n3-renewed").key());
+        assertThat(submit(n1, PASSPHRASE)).isEqualTo(new Accepted(0, 0, List.of(), List.of("n1"), List.of()));
+        assertThat(nodes.get("n3")).matches(SealedNode::isSealed);
+    }
+
+    @Test
+    void sendsNoShareToAKeyThatIsNotRecordedYet() throws Exception {
+        KeyLock lock = shares();
+        UnsealService n1 = sealed("n1", lock);
+        UnsealService n3 = sealed("n3", "n3-renewed", lock);
+
+        assertThat(submit(n1, share(1))).isEqualTo(new Accepted(1, 2, List.of(1), List.of(), List.of("n1", "n3")));
+        assertThat(submit(n1, share(2))).isEqualTo(new Accepted(2, 2, List.of(), List.of("n1"), List.of("n3")));
+
+        submit(n3, share(1));
+        submit(n3, share(2));
+        assertAllReleased();
     }
 
     @Test

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The names and hosts that a new node must not have. A node speaks for every name and host in its certificate, so names
- * and hosts share one namespace.
+ * The names and hosts that a new node must not have. A certificate does not tell its name from its hosts, so they
+ * share one namespace.
  */
 final class KnownNodes {
     private final List<String> members;
