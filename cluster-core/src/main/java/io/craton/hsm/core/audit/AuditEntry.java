@@ -6,11 +6,14 @@ import java.time.temporal.ChronoUnit;
 /**
  * An audit event that has not been added to a log yet.
  *
- * @param result {@link #SUCCESS}, or the reason for the refusal
+ * @param result {@link #SUCCESS}, {@link #UNKNOWN}, or the reason for the refusal
  * @param request identifies the request and is equal in its retries; empty if no request caused the event
  */
 public record AuditEntry(Instant time, Actor actor, Act act, String result, String request) {
     public static final String SUCCESS = "Success";
+
+    /** The result of a change that the cluster did not answer. It may have been made. */
+    public static final String UNKNOWN = "OUTCOME_UNKNOWN";
 
     void writeTo(JsonText json) {
         json.put("time", time.truncatedTo(ChronoUnit.MICROS).toString());

@@ -8,6 +8,7 @@ import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A digest of a change request. It is stored with the result, so that a different request with the same number is not
- * mistaken for a retry. PINs and passwords are omitted, because a digest would allow guessing them. For byte values in
- * templates, which may be keys or labels, only the length is included. Not thread-safe.
+ * mistaken for a retry. PINs and passwords are omitted, because a digest would allow guessing them. For key material,
+ * values of data objects and nested templates, only the length is included. Not thread-safe.
  */
 public final class RequestContent {
     /** Long enough, because an application that finds a collision only affects itself. */
@@ -51,7 +52,8 @@ public final class RequestContent {
 
     private boolean hasAdded(Request request) {
         switch (request) {
-            case Request.InitToken r -> number(r.slot());
+            case Request.InitToken r ->
+                number(r.slot()).bytes(Slice.of(r.label().getBytes(StandardCharsets.UTF_8)));
             case Request.InitPin r -> number(r.session());
             case Request.SetPin r -> number(r.session());
             case Request.OpenSession r -> number(r.slot()).number(r.readWrite() ? 1 : 0);
@@ -173,12 +175,13 @@ public final class RequestContent {
         return this;
     }
 
-    /** Whether the values are flags, numbers or names, which are not secret. */
+    /** Whether the values may go into the digest. Labels and IDs must, or the audit log would record ones that no key has. */
     private static boolean isPlain(@Nullable AttributeType type) {
         return type != null
                 && switch (type.kind()) {
                     case FLAG, NUMBER, CLASS, KEY_TYPE, MECHANISM, MECHANISMS -> true;
-                    case BYTES, TEMPLATE -> false;
+                    case BYTES -> !type.isKeyMaterial();
+                    case TEMPLATE -> false;
                 };
     }
 }

@@ -39,6 +39,9 @@ class RequestContentTest {
                                 new Request.Login(1, Cku.SO, text("1234")),
                                 generation(Ckm.AES_KEY_GEN, true, "one"),
                                 generation(Ckm.AES_KEY_GEN, false, "one"),
+                                generation(Ckm.AES_KEY_GEN, true, "two"),
+                                new Request.InitToken(1, text("1234"), "one"),
+                                new Request.InitToken(1, text("1234"), "two"),
                                 generation(Ckm.GENERIC_SECRET_KEY_GEN, true, "one"))
                         .map(RequestContent::of))
                 .doesNotHaveDuplicates()
@@ -46,14 +49,17 @@ class RequestContentTest {
     }
 
     @Test
-    void revealsNoPinsKeysOrLabels() {
+    void revealsNoPinsOrKeys() {
         assertThat(RequestContent.of(new Request.Login(1, Cku.USER, text("1234"))))
                 .isEqualTo(RequestContent.of(new Request.Login(1, Cku.USER, text("98765432"))));
         assertThat(RequestContent.of(new Request.SetPin(1, text("1234"), text("2345"))))
                 .isEqualTo(RequestContent.of(new Request.SetPin(1, text("a"), text("b"))));
-        assertThat(RequestContent.of(generation(Ckm.AES_KEY_GEN, true, "one")))
-                .isEqualTo(RequestContent.of(generation(Ckm.AES_KEY_GEN, true, "two")));
+        assertThat(RequestContent.of(creation("secret"))).isEqualTo(RequestContent.of(creation("public")));
         assertThat(RequestContent.of(derivation("secret"))).isEqualTo(RequestContent.of(derivation("public")));
+    }
+
+    private static Request creation(String value) {
+        return new Request.CreateObject(1, List.of(new Wire.Attribute(Cka.VALUE, text(value))));
     }
 
     private static Request derivation(String data) {

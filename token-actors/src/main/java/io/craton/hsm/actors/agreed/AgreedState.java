@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,6 +46,11 @@ public final class AgreedState<S, E> {
 
     /** {@link #follow} rereads the state after this time even if nothing has changed. */
     private static final Duration READ_AGAIN = Duration.ofMinutes(1);
+
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
+
+    /** See {@link OutcomeCheck#collect}. */
+    static final ScopedValue<Consumer<OutcomeCheck>> UNANSWERED = ScopedValue.newInstance();
 
     private final AgreedKind<S, E> kind;
     private final ShardRouter<AgreedMessage> router;
@@ -114,7 +121,9 @@ public final class AgreedState<S, E> {
     public S fence(Duration timeout, Function<S, E> unchanged) throws UnavailableException {
         // Starting from an older version, an earlier fence could be mistaken for this one.
         var _ = refresh(timeout);
-        return change(timeout, state -> new Change<>(List.of(unchanged.apply(state)), state));
+        // A fence is not the change that the caller has asked for, so its outcome is of no interest.
+        return ScopedValue.where(UNANSWERED, _ -> {})
+                .call(() -> change(timeout, state -> new Change<>(List.of(unchanged.apply(state)), state)));
     }
 
     /**
@@ -182,10 +191,16 @@ public final class AgreedState<S, E> {
                 .map(event -> Octets.wrap(kind.eventType().encode().apply(event)))
                 .toList();
         AtomicBoolean mayBeRepeat = new AtomicBoolean();
-        AgreedReply reply = ask(
-                replyTo -> new AgreedMessage.Append(base.version(), encoded, thenSnapshot, replyTo),
-                deadlineNanos,
-                () -> mayBeRepeat.set(true));
+        AgreedReply reply;
+        try {
+            reply = ask(
+                    replyTo -> new AgreedMessage.Append(base.version(), encoded, thenSnapshot, replyTo),
+                    deadlineNanos,
+                    () -> mayBeRepeat.set(true));
+        } catch (UnavailableException e) {
+            UNANSWERED.orElse(_ -> {}).accept(() -> isCommitted(next));
+            throw e;
+        }
         return switch (reply) {
             case AgreedReply.Appended _ -> known(next);
             case AgreedReply.Current current -> {
@@ -197,6 +212,19 @@ public final class AgreedState<S, E> {
             case AgreedReply.Rejected _ -> throw rejected();
             case AgreedReply.Unchanged _ -> throw new IllegalStateException("unexpected reply to a change");
         };
+    }
+
+    /** Empty if the state cannot be read, or has changed again. */
+    private Optional<Boolean> isCommitted(Versioned<S> next) {
+        try {
+            return ask(AgreedMessage.Read::new, System.nanoTime() + CHECK_TIMEOUT.toNanos(), () -> {})
+                                    instanceof AgreedReply.Current current
+                            && current.version() <= next.version()
+                    ? Optional.of(current.version() == next.version() && isSame(current, next))
+                    : Optional.empty();
+        } catch (UnavailableException e) {
+            return Optional.empty();
+        }
     }
 
     private boolean isSame(AgreedReply.Current current, Versioned<S> next) {

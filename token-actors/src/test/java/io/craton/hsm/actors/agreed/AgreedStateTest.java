@@ -11,6 +11,7 @@ import io.craton.hsm.actors.edge.FakeCluster.Tally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -141,6 +142,32 @@ class AgreedStateTest {
         assertThatThrownBy(() -> sized.read(PATIENCE))
                 .isInstanceOf(AgreedState.UnavailableException.class)
                 .hasMessage("the cluster state \"sized\" exceeds the size limit of 900 KiB");
+    }
+
+    @Test
+    void tellsAfterwardsWhetherAnUnansweredChangeWasMade() throws Exception {
+        cluster.consensus().lead("n1");
+        sumOn("n1");
+        cluster.consensus().cut("n1");
+        OutcomeCheck neverSent = unansweredChange();
+        cluster.consensus().heal("n1");
+        cluster.consensus().lead("n1");
+        await().atMost(PATIENCE).until(() -> neverSent.isMade().equals(Optional.of(false)));
+
+        cluster.consensus().log().hold();
+        OutcomeCheck slow = unansweredChange();
+        cluster.consensus().log().release();
+        await().atMost(PATIENCE).until(() -> slow.isMade().orElse(false));
+    }
+
+    private OutcomeCheck unansweredChange() {
+        List<OutcomeCheck> checks = new ArrayList<>();
+        OutcomeCheck.collect(
+                checks::add,
+                () -> assertThatThrownBy(() -> cluster.tally("n1")
+                                .change(Duration.ofSeconds(1), _ -> new Change<>(List.of(new Added(1)), true)))
+                        .isInstanceOf(AgreedState.UnavailableException.class));
+        return checks.getFirst();
     }
 
     @Test

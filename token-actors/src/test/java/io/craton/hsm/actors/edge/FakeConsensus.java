@@ -130,7 +130,7 @@ public final class FakeConsensus {
     }
 
     /** The journal that receives deletions. */
-    MemoryLog log() {
+    public MemoryLog log() {
         return log;
     }
 

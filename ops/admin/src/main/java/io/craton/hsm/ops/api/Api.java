@@ -109,7 +109,7 @@ public final class Api {
                         new TransferImportResource(node, sessions).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)
-                .<Route<?, ?>>map(route -> approvals.before(route))
+                .<Route<?, ?>>map(route -> approvals.before(UnknownOutcome.reportedBy(route)))
                 .toList());
         routes.add(new Route<>(
                 AdminOperation.METRICS_READ,

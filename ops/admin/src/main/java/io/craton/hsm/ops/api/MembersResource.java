@@ -3,9 +3,13 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.MembersAnswer;
 import io.craton.hsm.actors.admin.NewNode;
+import io.craton.hsm.actors.admin.NodeAnswer;
+import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Adds and removes nodes. The response is sent when the cluster has committed the decision; the change then runs in the
@@ -34,7 +38,7 @@ final class MembersResource {
                                 AdminOperation.NODE_ADD,
                                 AddRequest.class,
                                 Accepted.class,
-                                call -> ServingNode.admin(access, admin -> add(admin, call.request())))
+                                call -> ServingNode.admin(access, admin -> add(admin, call)))
                         .describedAs(call ->
                                 "Add node " + ChangeSummary.quote(call.request().name()) + " at "
                                         + ChangeSummary.quote(call.request().host())
@@ -43,12 +47,7 @@ final class MembersResource {
                                 AdminOperation.NODE_REMOVE,
                                 RemoveRequest.class,
                                 Accepted.class,
-                                call -> ServingNode.admin(
-                                        access,
-                                        admin -> answer(admin.removeNode(
-                                                call.parameter("node"),
-                                                call.request().force(),
-                                                DEADLINE))))
+                                call -> ServingNode.admin(access, admin -> remove(admin, call)))
                         .describedAs(call ->
                                 "Remove node " + ChangeSummary.quote(call.parameter("node")) + " from the cluster"
                                         + (call.request().force()
@@ -56,9 +55,33 @@ final class MembersResource {
                                                 : "")));
     }
 
-    private static RouteResult<Accepted> add(AdminService admin, AddRequest request) {
+    private RouteResult<Accepted> add(AdminService admin, ApiCall<AddRequest> call) {
+        AddRequest request = call.request();
+        UnknownOutcome.checkBy(call, _ -> isMember(request.name()));
         return answer(admin.addNode(
                 new NewNode(request.name(), request.host(), request.raftPort(), request.actorPort()), DEADLINE));
+    }
+
+    private RouteResult<Accepted> remove(AdminService admin, ApiCall<RemoveRequest> call) {
+        String node = call.parameter("node");
+        UnknownOutcome.checkBy(call, _ -> isMember(node).then(isMember -> RouteResult.of(!isMember)));
+        return answer(admin.removeNode(node, call.request().force(), DEADLINE));
+    }
+
+    /** Whether the leader of meta counts the node as a member that is not being removed. */
+    private RouteResult<Boolean> isMember(String name) {
+        return ServingNode.admin(
+                access,
+                admin -> admin.nodes().stream()
+                        .flatMap(answer -> answer instanceof NodeAnswer.Described it
+                                ? it.description().groups().stream()
+                                : Stream.empty())
+                        .filter(group -> group.name().equals("meta") && group.role() == NodeDescription.Role.LEADER)
+                        .max(Comparator.comparingLong(NodeDescription.Group::term))
+                        .map(meta -> RouteResult.of(meta.members().stream()
+                                .anyMatch(member -> member.name().equals(name)
+                                        && member.stay() == NodeDescription.MemberStatus.STAYS)))
+                        .orElseGet(() -> RouteResult.refused(ProblemKind.UNAVAILABLE, "No leader of meta is known.")));
     }
 
     private static RouteResult<Accepted> answer(MembersAnswer answer) {

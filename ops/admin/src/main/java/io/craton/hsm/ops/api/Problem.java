@@ -42,6 +42,11 @@ public record Problem(
         return new Problem(typeOf(kind), kind.title(), kind.status(), detail, null, fault.name());
     }
 
+    /** A problem of another kind, with the same fault. */
+    Problem as(ProblemKind kind, String newDetail) {
+        return new Problem(typeOf(kind), kind.title(), kind.status(), newDetail, instance, fault);
+    }
+
     public Problem about(String requestId) {
         return new Problem(type, title, status, detail, "urn:craton-hsm:request:" + requestId, fault);
     }

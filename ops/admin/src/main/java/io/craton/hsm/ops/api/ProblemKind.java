@@ -24,6 +24,7 @@ public enum ProblemKind {
     TOO_MANY_ATTEMPTS(429, "Too many attempts"),
     DEFECT(500, "Internal error"),
     UNAVAILABLE(503, "Service unavailable"),
+    OUTCOME_UNKNOWN(503, "Outcome unknown"),
     SEALED(503, "The node is sealed"),
     FULL(507, "Limit reached");
 

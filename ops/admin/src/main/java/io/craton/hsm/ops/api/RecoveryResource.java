@@ -79,6 +79,7 @@ final class RecoveryResource {
             if (!serial.equals(token.serial()) || token.sessions() > 0) {
                 return refused(serial.equals(token.serial()) ? Fault.SESSION_EXISTS : Fault.ARGUMENTS_BAD);
             }
+            new SlotReader(access).expect(slot, call, now -> !serial.equals(now.serial()));
             // The grants go first: after a crash in between, they must not remain for the next token.
             return new TokenApplications(access)
                     .withdraw(slot, call)

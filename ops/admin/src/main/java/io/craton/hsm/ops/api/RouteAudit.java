@@ -16,6 +16,9 @@ import java.util.Set;
 public final class RouteAudit {
     private static final Set<Permission> AUDIT_READS = EnumSet.of(Permission.READ_AUDIT, Permission.VERIFY_AUDIT);
 
+    /** Shared, because its limit is for the whole node. */
+    private static final LateOutcomes LATE_OUTCOMES = new LateOutcomes();
+
     private final OperatorTrail trail;
 
     public RouteAudit(OperatorTrail trail) {
@@ -36,16 +39,25 @@ public final class RouteAudit {
                     ProblemKind.UNAVAILABLE, "This node cannot write its audit log. Use another node.");
         }
         Act act = withToken(act(route, call), call);
+        UnknownOutcome unknown = new UnknownOutcome();
         RouteResult<R> answer;
         try {
-            answer = OperatorTrail.as(person, () -> route.handler().handle(call));
+            answer = unknown.during(
+                    () -> OperatorTrail.as(person, () -> route.handler().handle(call)));
         } catch (RuntimeException e) {
             // The change may have been made despite the exception.
             trail.refused(person, act, ProblemKind.DEFECT.name(), call.requestId());
             throw e;
         }
-        return trail.write(
-                        person, withNew(act, outcome(answer)).with(approval(answer)), result(answer), call.requestId())
+        Act done = withNew(act, outcome(answer)).with(approval(answer));
+        boolean isRecorded = trail.write(person, done, result(answer), call.requestId());
+        if (result(answer).equals(AuditEntry.UNKNOWN)) {
+            Act late = done.with(List.of(Act.detail("late", true)));
+            unknown.check()
+                    .ifPresent(check -> LATE_OUTCOMES.follow(
+                            call.requestId(), check, result -> trail.write(person, late, result, call.requestId())));
+        }
+        return isRecorded
                 ? answer
                 : RouteResult.refused(
                         ProblemKind.UNAVAILABLE,
@@ -133,6 +145,9 @@ public final class RouteAudit {
     }
 
     private static String reason(Problem problem) {
+        if (problem.kind().equals(ProblemKind.OUTCOME_UNKNOWN.name())) {
+            return AuditEntry.UNKNOWN;
+        }
         String fault = problem.fault();
         return fault == null ? problem.kind() : fault;
     }

@@ -11,6 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the leaders of tokens for their current state. Thread-safe. */
 final class SlotReader {
@@ -33,6 +35,16 @@ final class SlotReader {
     /** The token in the slot, which may not be initialised. */
     RouteResult<SlotView.Token> token(SlotId slot, ApiCall<?> call) {
         return one(slot, call).then(view -> RouteResult.of(Objects.requireNonNull(view.token())));
+    }
+
+    /** Says how to tell from the token whether the change that the call is about to send was made. */
+    void expect(SlotId slot, ApiCall<?> call, Predicate<SlotView.Token> isMade) {
+        UnknownOutcome.checkBy(call, later -> token(slot, later).then(token -> RouteResult.of(isMade.test(token))));
+    }
+
+    /** As {@link #expect}, for a change that puts a new token into the slot. */
+    void expectNewToken(SlotId slot, ApiCall<?> call, @Nullable String formerSerial, String label) {
+        expect(slot, call, token -> label.equals(token.label()) && !Objects.equals(token.serial(), formerSerial));
     }
 
     /** Queries all slots in parallel, so that unresponsive leaders cost only one timeout. */

@@ -101,10 +101,14 @@ final class SlotResource {
     }
 
     private RouteResult<Done> init(SlotId slot, ApiCall<InitRequest> call) {
-        return slots.one(slot, call)
-                .then(_ -> slots.all(call))
-                .then(all -> TokenLabels.check(call.request().label(), slot.value(), all))
-                .then(_ -> ServingNode.hsm(access, hsm -> init(hsm, slot, call)));
+        String label = call.request().label();
+        return slots.token(slot, call)
+                .then(former -> slots.all(call)
+                        .then(all -> TokenLabels.check(label, slot.value(), all))
+                        .then(_ -> {
+                            slots.expectNewToken(slot, call, former.serial(), label);
+                            return ServingNode.hsm(access, hsm -> init(hsm, slot, call));
+                        }));
     }
 
     private RouteResult<Done> init(HsmService hsm, SlotId slot, ApiCall<InitRequest> call) {

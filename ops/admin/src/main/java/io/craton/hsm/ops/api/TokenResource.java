@@ -193,6 +193,7 @@ final class TokenResource {
 
     private RouteResult<Outcome.Unit> initialise(
             TokenWords slot, ApiCall<?> call, String label, int minPinBytes, Pin soPin, Pin userPin) {
+        slots.expectNewToken(slot.id(), call, slot.serial(), label);
         return ServingNode.hsm(node, hsm -> {
             try (NewToken token = new NewToken(
                     slot.serial(), label, minPinBytes, soPin.into(hsm.secrets()), userPin.into(hsm.secrets()))) {
@@ -206,6 +207,7 @@ final class TokenResource {
 
     private RouteResult<TokenChanged> rename(TokenWords token, ApiCall<RenameRequest> call) {
         String label = call.request().label();
+        slots.expect(token.id(), call, now -> label.equals(now.label()));
         return configure(token, call, label, 0)
                 .then(_ -> RouteResult.of(new TokenChanged(
                         token.slot(), label, "The " + token.name() + " is now called " + quote(label) + ".")));

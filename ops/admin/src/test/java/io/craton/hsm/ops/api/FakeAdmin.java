@@ -44,6 +44,10 @@ final class FakeAdmin implements AdminService {
 
     private final AdminService real;
     volatile boolean allSlotsAnswer;
+
+    /** Whether the creation of a token times out, although the token is created. */
+    volatile boolean losesAnswers;
+
     volatile boolean upgraded = true;
 
     FakeAdmin(InMemoryNode node) {
@@ -193,7 +197,8 @@ final class FakeAdmin implements AdminService {
 
             @Override
             public Outcome<Unit> create(SlotId slot, NewToken token, RequestId by, long deadlineNanos) {
-                return tokens.create(slot, token, by, deadlineNanos);
+                Outcome<Unit> created = tokens.create(slot, token, by, deadlineNanos);
+                return losesAnswers ? Outcome.refused(Fault.DEVICE_ERROR) : created;
             }
 
             @Override

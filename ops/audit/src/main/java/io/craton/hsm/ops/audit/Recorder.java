@@ -63,8 +63,16 @@ public final class Recorder {
         Act done = call.retry().isSet() ? act.with(List.of(Act.detail("retry", true))) : act;
         boolean recorded = outcome instanceof Outcome.Done<T>(T value)
                 ? write(entry(call, done.with(made.apply(value)), outcome), mayLag.test(value))
-                : trail.write(entry(call, done, outcome));
+                : trail.write(unsuccessful(call, done, outcome));
         return recorded ? outcome : Outcome.refused(Fault.NO_MAJORITY);
+    }
+
+    /** A change that the cluster did not answer may have been made. The client's retry records whether it was. */
+    private AuditEntry unsuccessful(Call call, Act act, Outcome<?> outcome) {
+        return outcome instanceof Outcome.Refused<?>(Fault fault)
+                        && (fault == Fault.DEVICE_ERROR || fault == Fault.NO_MAJORITY)
+                ? entry(call, act.with(List.of(Act.detail("reason", fault.name()))), AuditEntry.UNKNOWN)
+                : entry(call, act, outcome);
     }
 
     private boolean write(AuditEntry entry, boolean mayLag) {

@@ -475,4 +475,13 @@ class AuditedHsmTest {
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.actor()).isEqualTo(anne));
     }
+
+    @Test
+    void recordsAChangeWithoutAnAnswerAsUnknown() {
+        next = Outcome.refused(Fault.DEVICE_ERROR);
+
+        assertThat(audited().ask(CALL, new HsmRequest.DestroyObject(SESSION, KEY)))
+                .isEqualTo(next);
+        assertThat(trail.entries).extracting(AuditEntry::result).containsExactly(AuditEntry.UNKNOWN);
+    }
 }

@@ -54,7 +54,7 @@ final class ApiErrors {
             case "pin-locked" ->
                 " A security officer can set a new user PIN with 'craton-admin pin reset', or unlock the"
                         + " PIN with 'craton-admin token unlock'.";
-            case "unavailable" -> " Run 'craton-admin status' to see which nodes are reachable.";
+            case "unavailable", "outcome-unknown" -> " Run 'craton-admin status' to see which nodes are reachable.";
             case "sealed" -> " Run 'craton-admin unseal'.";
             case "too-many-requests" -> " Wait a second and try again.";
             default -> "";

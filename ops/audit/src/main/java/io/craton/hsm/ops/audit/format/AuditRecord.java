@@ -90,6 +90,11 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
         return result().equals(AuditEntry.SUCCESS);
     }
 
+    /** Whether this is a change that may or may not have been made. */
+    public boolean hasUnknownOutcome() {
+        return result().equals(AuditEntry.UNKNOWN);
+    }
+
     /** The request ID; empty if the record was not caused by a request. */
     public String request() {
         return fields.path("request").asText();

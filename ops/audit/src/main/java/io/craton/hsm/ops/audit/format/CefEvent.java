@@ -24,7 +24,7 @@ final class CefEvent {
         event.put("rt", Long.toString(record.time().toEpochMilli()));
         event.put("dvchost", record.node());
         event.put("externalId", Long.toString(record.sequence()));
-        event.put("outcome", record.succeeded() ? "success" : "failure");
+        event.put("outcome", record.hasUnknownOutcome() ? "unknown" : record.succeeded() ? "success" : "failure");
         event.put("reason", record.succeeded() ? "" : record.result());
         event.actor(record);
         event.custom("cn1", "slot", record.details().path("slot").asText());

@@ -17,6 +17,7 @@ final class OcsfEvent {
 
     private static final int OTHER = 99;
     private static final int INFORMATIONAL = 1;
+    private static final int UNKNOWN = 0;
     private static final int SUCCESS = 1;
     private static final int FAILURE = 2;
 
@@ -90,7 +91,7 @@ final class OcsfEvent {
                 .put("type_name", kind.typeName() + ": " + (kind.activity() == OTHER ? "Other" : kind.name()))
                 .put("severity_id", INFORMATIONAL)
                 .put("time", record.time().toEpochMilli())
-                .put("status_id", record.succeeded() ? SUCCESS : FAILURE)
+                .put("status_id", record.hasUnknownOutcome() ? UNKNOWN : record.succeeded() ? SUCCESS : FAILURE)
                 .put("status_code", record.result());
         event.set("metadata", metadata(record));
         event.set("actor", actor(record.actor(), record.node()));
