@@ -74,6 +74,14 @@ groups:
           summary: "A disk is almost full: {{ $labels.subject }}"
           description: "Free space or enlarge the volume now. The node stops serving when its disk is full."
           runbook: docs/operate/alerts/disk-almost-full.md
+      - alert: CratonStorageFault
+        expr: craton:alert_start_timestamp_seconds:min{id="storage-fault"}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A node cannot read or write its data: {{ $labels.subject }}"
+          description: "Check the node's disk, and keep the other nodes running. The node repairs itself; delete nothing."
+          runbook: docs/operate/alerts/storage-fault.md
       - alert: CratonCertificateExpired
         expr: craton:alert_start_timestamp_seconds:min{id="certificate-expired"}
         for: 1m
@@ -162,6 +170,14 @@ groups:
           summary: "Memory is low: {{ $labels.subject }}"
           description: "Find the application that fills the budget, or give every node more memory."
           runbook: docs/operate/alerts/memory-low.md
+      - alert: CratonStorageRepaired
+        expr: craton:alert_start_timestamp_seconds:min{id="storage-repaired"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A node has repaired damaged data: {{ $labels.subject }}"
+          description: "Check the disk and the memory of the node's machine. Replace the node if this happens again."
+          runbook: docs/operate/alerts/storage-repaired.md
       - alert: CratonCertificateExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="certificate-expiring"}
         for: 5m

@@ -18,7 +18,15 @@ public record StorageStatus(List<String> faults, List<Rebuild> rebuilds, boolean
     }
 
     /** @param finished when the replica had caught up; empty until then */
-    public record Rebuild(GroupId group, String reason, Optional<Instant> finished) {}
+    public record Rebuild(GroupId group, String reason, Optional<Instant> finished) {
+        public String describe() {
+            return "the replica of " + group
+                    + (finished.isPresent()
+                            ? " was rebuilt"
+                            : " is being rebuilt, which needs a majority of other nodes")
+                    + ": " + reason;
+        }
+    }
 
     /**
      * The work of the background scrub since the start of this node.

@@ -123,6 +123,14 @@ public final class ClusterKey implements AutoCloseable {
         return key;
     }
 
+    /** Copies the keys, with which the key file can be loaded again without unsealing it. The caller closes the copy. */
+    public synchronized OpenKeyFile copyKeys() {
+        List<RootKey> copies = ring.keys().stream()
+                .map(key -> key.bytes().withBytes(bytes -> RootKey.of(bytes.clone())))
+                .toList();
+        return new OpenKeyFile(new KeyRing(copies, copies.get(ring.keys().indexOf(ring.active())), List.of()));
+    }
+
     /** Whether the operator provides every key in the key file. The node then never writes a key to disk. */
     public boolean isProvided() {
         return provided != null;

@@ -4,9 +4,9 @@ import io.craton.hsm.raft.storage.VoteFiles;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -18,42 +18,34 @@ final class RatisLog {
     private RatisLog() {}
 
     /**
-     * Makes a replica store its votes with {@link VoteFiles}. Ratis would empty the file on a full disk, and its election
+     * Opens the log of a replica whose state machine is being initialised, so that it is corrected before the first
+     * election. Votes are then stored with {@link VoteFiles}: Ratis would empty the file on a full disk, and its election
      * thread would end without a trace.
      *
      * @param failed is told when a vote cannot be stored; the replica must then stop
      */
-    static void protectVotes(RaftServer.Division division, Consumer<IOException> failed) throws IOException {
-        RaftLog log = division.getRaftLog();
-        // Ratis changes the term and the vote under this lock.
-        synchronized (division) {
-            Votes votes = new Votes(division.getRaftStorage(), failed);
-            votes.write(log.loadMetadata());
-            try {
-                field(log, "storage").set(log, votes);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("unsupported Ratis version: cannot replace its metadata file", e);
-            }
-        }
-    }
-
-    /** Closing a log waits for its eviction thread, under a lock that the thread may need. This removes the wait. */
-    static void preventDeadlockOnClose(RaftServer.Division division) {
-        RaftLog log = division.getRaftLog();
+    static void open(RaftServer.Division division, RaftStorage storage, Consumer<IOException> failed)
+            throws IOException {
+        Votes votes = new Votes(storage, failed);
+        votes.write(storage.getMetadataFile().getMetadata());
         try {
+            Object state = field(division, "state").get(division);
+            Object log = ((Supplier<?>) field(state, "log").get(state)).get();
+            field(log, "storage").set(log, votes);
             Field eviction = field(log, "cacheEviction");
             eviction.set(log, new Eviction((AwaitToRun) eviction.get(log)));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("unsupported Ratis version: cannot replace its cache eviction", e);
+            throw new IllegalStateException("unsupported Ratis version: cannot correct its log", e);
         }
     }
 
-    private static Field field(RaftLog log, String name) throws NoSuchFieldException {
-        Field field = log.getClass().getDeclaredField(name);
+    private static Field field(Object owner, String name) throws NoSuchFieldException {
+        Field field = owner.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return field;
     }
 
+    /** Closing a log waits for its eviction thread, under a lock that the thread may need. This removes the wait. */
     private static final class Eviction extends AwaitToRun {
         private final AwaitToRun running;
 

@@ -218,11 +218,9 @@ final class RatisServer implements AutoCloseable {
         elections.add(division);
         CommitSignal.install(division);
         replicas.put(group, new GroupReplica(group, raftGroup, server, machine, health, followers, recoveries, terms));
-        RatisLog.preventDeadlockOnClose(division);
         // On a new thread, because closing waits for the thread that reports the fault.
         health.onStop(
                 () -> Thread.ofPlatform().daemon().name("raft-end-" + group).start(division::close));
-        RatisLog.protectVotes(division, failure -> health.stop("cannot store its vote: " + failure.getMessage()));
     }
 
     private void beginRecovery(GroupId group, RaftGroupId raftGroup) {
@@ -366,6 +364,14 @@ final class RatisServer implements AutoCloseable {
         @Override
         public void leadershipMayHaveChanged() {
             Optional.ofNullable(replicas.get(group)).ifPresent(r -> r.tracker().scheduleCheck());
+        }
+
+        @Override
+        public void openLog(RaftStorage storage) throws IOException {
+            RatisLog.open(
+                    server.getDivision(raftGroup),
+                    storage,
+                    failure -> health.stop("cannot store its vote: " + failure.getMessage()));
         }
 
         @Override

@@ -49,6 +49,9 @@ public final class JournalStateMachine extends BaseStateMachine {
     public interface Host {
         void leadershipMayHaveChanged();
 
+        /** The files have been checked, and the replica is about to start. May block. */
+        void openLog(RaftStorage storage) throws IOException;
+
         /** The replica cannot continue, and must be stopped. */
         void failed(String reason);
 
@@ -63,6 +66,11 @@ public final class JournalStateMachine extends BaseStateMachine {
             @Override
             public void leadershipMayHaveChanged() {
                 throw new IllegalStateException("an offline replica has no leader");
+            }
+
+            @Override
+            public void openLog(RaftStorage storage) {
+                throw new IllegalStateException("an offline replica does not write a log");
             }
 
             @Override
@@ -125,6 +133,7 @@ public final class JournalStateMachine extends BaseStateMachine {
                                 checkpoints.init(storage);
                                 recover();
                                 checkLog(storage);
+                                host.openLog(storage);
                             } catch (IOException | RuntimeException e) {
                                 release(storage, e);
                                 throw e;
@@ -194,16 +203,14 @@ public final class JournalStateMachine extends BaseStateMachine {
      * @throws DamagedException names the first damaged file
      */
     public void verifyFiles(LongConsumer pace) throws IOException {
-        long applied = mark.index();
-        Optional<CheckpointStorage.Checkpoint> latest = checkpoints.latest();
         VoteFiles.check(logDirectory());
-        long snapshot = latest.map(it -> it.info().getIndex()).orElse(RaftLog.INVALID_LOG_INDEX);
-        var _ = new LogCheck(logDirectory(), disk).verify(snapshot, applied, pace);
         DatabaseFiles.verify(databaseDirectory, pace);
-        Optional<CheckpointStorage.Checkpoint> newest = checkpoints.latest();
-        if (newest.isPresent()) {
-            CheckpointStorage.verify(newest.get().directory(), pace);
+        Optional<CheckpointStorage.Checkpoint> latest = checkpoints.latest();
+        if (latest.isPresent()) {
+            CheckpointStorage.verify(latest.get().directory(), pace);
         }
+        long snapshot = checkpoints.latest().map(it -> it.info().getIndex()).orElse(RaftLog.INVALID_LOG_INDEX);
+        var _ = new LogCheck(logDirectory(), disk).verify(snapshot, mark.index(), pace);
     }
 
     /** Opens the replica in these directories without Ratis. */
@@ -459,7 +466,8 @@ public final class JournalStateMachine extends BaseStateMachine {
      */
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
-        host.failed("cannot write the log: " + cause.getMessage());
+        Throwable reason = cause.getCause() == null ? cause : cause.getCause();
+        host.failed("cannot write the log: " + reason.getMessage());
     }
 
     @Override

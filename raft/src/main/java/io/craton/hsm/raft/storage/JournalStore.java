@@ -58,6 +58,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
             .setMaxTotalWalSize(4 * WRITE_BUFFER_BYTES)
             .setCompressionType(CompressionType.NO_COMPRESSION) // encrypted payloads do not compress
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+            .setAllowFAllocate(false) // or closing a database would make a full disk look usable
             .setKeepLogFileNum(2);
     private final WriteOptions notSynced = new WriteOptions().setSync(false);
     private @Nullable RocksDB db;

@@ -80,7 +80,7 @@ public record NodeDescription(
      *
      * @param committedIndex last log index known to be on a majority, -1 if none
      * @param appliedIndex last log index applied here, -1 if none
-     * @param alive false if the replica has stopped permanently
+     * @param alive false if the replica has stopped
      * @param members sorted by name; empty unless this node is the leader, and for {@code meta} until the leader has
      *     read which nodes are leaving
      * @param formerKeys empty unless a former cluster key is being retired and this node has checked for it
@@ -168,7 +168,9 @@ public record NodeDescription(
          * majority.
          */
         RECOVERING,
-        OTHER
+        OTHER,
+        /** Has damaged files. Still votes, but hands over any leadership, and waits to be rebuilt. */
+        DAMAGED
     }
 
     /**

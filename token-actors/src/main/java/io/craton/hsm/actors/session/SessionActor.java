@@ -150,7 +150,7 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
                 .onSignal(
                         RecoveryFailed.class,
                         (_, it) -> context.getLog()
-                                .error("session {} cannot be read from the journal", handle.value(), it.getFailure()))
+                                .warn("session {} cannot be read from the journal", handle.value(), it.getFailure()))
                 .onSignal(PostStop.instance(), _ -> listener.stopped())
                 .build();
     }

@@ -134,7 +134,7 @@ public final class LocalNode implements NodeFacts {
     private Group group(GroupStatus status) {
         return new Group(
                 status.group().toString(),
-                status.recovering() ? Role.RECOVERING : role(status.role()),
+                status.recovering() ? Role.RECOVERING : role(status),
                 status.term(),
                 status.leader(),
                 status.committedIndex(),
@@ -144,8 +144,11 @@ public final class LocalNode implements NodeFacts {
                 formerKeys.apply(status.group()));
     }
 
-    private static Role role(GroupStatus.Role role) {
-        return switch (role) {
+    private static Role role(GroupStatus status) {
+        if (status.damage().isPresent() && status.role() != GroupStatus.Role.LEADER) {
+            return Role.DAMAGED;
+        }
+        return switch (status.role()) {
             case LEADER -> Role.LEADER;
             case LEADER_NOT_READY -> Role.LEADER_NOT_READY;
             case FOLLOWER -> Role.FOLLOWER;

@@ -57,6 +57,13 @@ public enum AlertKind {
             SHORT,
             "A disk is almost full",
             "Free space or enlarge the volume now. The node stops serving when its disk is full."),
+    STORAGE_FAULT(
+            "storage-fault",
+            CRITICAL,
+            NODE,
+            NONE,
+            "A node cannot read or write its data",
+            "Check the node's disk, and keep the other nodes running. The node repairs itself; delete nothing."),
     CERTIFICATE_EXPIRED(
             "certificate-expired",
             CRITICAL,
@@ -134,6 +141,13 @@ public enum AlertKind {
             SHORT,
             "Memory is low",
             "Find the application that fills the budget, or give every node more memory."),
+    STORAGE_REPAIRED(
+            "storage-repaired",
+            WARNING,
+            NODE,
+            NONE,
+            "A node has repaired damaged data",
+            "Check the disk and the memory of the node's machine. Replace the node if this happens again."),
     CERTIFICATE_EXPIRING(
             "certificate-expiring",
             WARNING,

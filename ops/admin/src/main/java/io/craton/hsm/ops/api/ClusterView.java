@@ -342,6 +342,7 @@ public record ClusterView(
                     case FOLLOWER -> "follower";
                     case CANDIDATE -> "candidate";
                     case RECOVERING -> "recovering";
+                    case DAMAGED -> "damaged";
                     case OTHER -> "other";
                 },
                 group.term(),

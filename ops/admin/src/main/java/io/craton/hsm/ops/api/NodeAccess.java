@@ -19,6 +19,7 @@ import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import io.craton.hsm.raft.StorageStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +77,11 @@ public interface NodeAccess {
 
     /** The attestation key, which signs statements. */
     default Optional<AttestationService> attestation() {
+        return Optional.empty();
+    }
+
+    /** The condition of this node's replicas on disk. Does not block. */
+    default Optional<StorageStatus> storage() {
         return Optional.empty();
     }
 

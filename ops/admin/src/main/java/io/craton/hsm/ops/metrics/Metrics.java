@@ -15,6 +15,7 @@ public final class Metrics {
             AlertMetrics.DISK,
             MemoryMetrics.HEAP,
             MemoryMetrics.BUDGET,
+            StorageMetrics.STORAGE,
             ClockMetrics.CLOCK,
             NodeMetrics.CRYPTO,
             NodeMetrics.GATEWAY,

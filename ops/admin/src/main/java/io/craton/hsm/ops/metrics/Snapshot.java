@@ -14,6 +14,7 @@ import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.operators.SignInCount;
+import io.craton.hsm.raft.StorageStatus;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -66,6 +67,10 @@ public final class Snapshot {
 
     Optional<ClusterTime> clusterTime() {
         return readings.node().admin().map(AdminService::time);
+    }
+
+    Optional<StorageStatus> storage() {
+        return readings.node().storage();
     }
 
     List<SignInCount> signIns() {

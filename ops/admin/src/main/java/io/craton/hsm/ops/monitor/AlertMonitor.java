@@ -47,7 +47,12 @@ public final class AlertMonitor implements AutoCloseable {
      */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
 
-    private record Inputs(List<NodeAnswer> nodes, List<Finding> pins, List<Finding> rotations, SharedAlerts shared) {}
+    private record Inputs(
+            List<NodeAnswer> nodes,
+            List<Finding> pins,
+            List<Finding> rotations,
+            List<Finding> replicas,
+            SharedAlerts shared) {}
 
     private final String self;
     private final String clusterName;
@@ -60,6 +65,7 @@ public final class AlertMonitor implements AutoCloseable {
     private final PinCheck pins;
     private final RotationScheduler rotations;
     private final DiskCheck disk;
+    private final StorageCheck storage;
     private final ExpiryCheck expiry;
     private final RejectionCheck rejections;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
@@ -103,6 +109,7 @@ public final class AlertMonitor implements AutoCloseable {
                 task -> Thread.ofPlatform().daemon().name("craton-rotation").start(task),
                 nanos);
         this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);
+        this.storage = new StorageCheck(self, configuration.node().dataDirectory());
         this.expiry = new ExpiryCheck(configuration);
         this.rejections = new RejectionCheck(self, settings);
         this.nodes = List.of(new NodeAnswer.Silent(self, Optional.empty()));
@@ -136,7 +143,7 @@ public final class AlertMonitor implements AutoCloseable {
         pins.refresh(node.tokenChanges(), System.nanoTime());
         rotations.poll(node.tokenChanges(), isMetaLeader, System.nanoTime());
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
-        Inputs inputs = new Inputs(nodes, pins.findings(), rotations.findings(), exchange.known());
+        Inputs inputs = new Inputs(nodes, pins.findings(), rotations.findings(), replicaFindings(), exchange.known());
         long nanos = System.nanoTime();
         boolean isDue = nanos - evaluatedNanos
                 >= Math.min(IDLE_INTERVAL.toNanos(), settings.delay().toNanos());
@@ -175,6 +182,8 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(rotations.findings());
         space.flatMap(disk::check).ifPresent(found::add);
         node.memory().flatMap(memory -> MemoryCheck.of(self, memory)).ifPresent(found::add);
+        found.addAll(replicaFindings());
+        found.addAll(storage.ofFiles(now));
         found.addAll(expiry.check(now));
         if (settings.plainKeyFile()
                 && node.keyProtection()
@@ -192,6 +201,10 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(rejections.check(rejectedCalls.get(), nanos));
         found.addAll(ClusterChecks.ofAudit(node.audit().problems(), cluster));
         return found;
+    }
+
+    private List<Finding> replicaFindings() {
+        return node.storage().map(it -> storage.ofReplicas(it, Instant.now())).orElse(List.of());
     }
 
     /** The alerts of the whole cluster. Those that several nodes report are combined. */

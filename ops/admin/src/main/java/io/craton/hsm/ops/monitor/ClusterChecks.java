@@ -85,14 +85,19 @@ final class ClusterChecks {
                 || members(cluster).anyMatch(it -> it.leaves() && it.name().equals(node.name()))) {
             return found;
         }
+        // A node with a full disk may be unable to share its own alert, which names the cause.
+        if (!node.name().equals(cluster.answeredBy()) && node.groups().stream().anyMatch(replica -> !replica.alive())) {
+            found.add(shared(AlertKind.STORAGE_FAULT, node.name(), "One of its replicas has stopped."));
+        }
         if (Boolean.TRUE.equals(node.draining())) {
             found.add(shared(AlertKind.NODE_DRAINED, node.name(), "It accepts no leadership and reports not ready."));
         }
         if (Boolean.FALSE.equals(node.serving()) && cluster.failureTolerance().quorum()) {
-            found.add(shared(
-                    AlertKind.NODE_NOT_SERVING,
-                    node.name(),
-                    "It is starting, catching up, cut off from a leader, or cannot write its audit log."));
+            found.add(
+                    shared(
+                            AlertKind.NODE_NOT_SERVING,
+                            node.name(),
+                            "It is starting, catching up, cut off from a leader, cannot load a token, or cannot write to its disk."));
         }
         return found;
     }

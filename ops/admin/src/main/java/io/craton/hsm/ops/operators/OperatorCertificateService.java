@@ -9,16 +9,13 @@ import io.craton.hsm.auth.certificate.CertificateCodec;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.ops.keyring.AgreedJournal;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -86,15 +83,10 @@ public final class OperatorCertificateService {
     /** @throws IOException with a one-line message if the stored copy is unusable */
     public OperatorCertificateService(Path dataDirectory) throws IOException {
         this.copy = dataDirectory.resolve(KIND.name());
-        this.known = Files.exists(copy) ? read(copy) : CertificateRegistry.BLANK;
-    }
-
-    private static CertificateRegistry read(Path copy) throws IOException {
-        try (InputStream in = Files.newInputStream(copy)) {
-            return CertificateCodec.decode(in.readNBytes(CertificateCodec.MAX_BYTES + 1));
-        } catch (CorruptRecordException e) {
-            throw new IOException(copy + " is damaged; delete it, and the node reads it from the cluster", e);
-        }
+        this.known = new CheckedFile(copy)
+                .read(CertificateCodec.MAX_BYTES)
+                .map(CertificateCodec::decode)
+                .orElse(CertificateRegistry.BLANK);
     }
 
     public static AgreedJournal<CertificateRegistry, CertificateEvent> journal(AgreedStates agreed) {
@@ -162,7 +154,7 @@ public final class OperatorCertificateService {
         if (isNew) {
             known = registry;
             try {
-                PrivateFile.replace(copy, CertificateCodec.encode(registry));
+                new CheckedFile(copy).write(CertificateCodec.encode(registry));
             } catch (IOException e) {
                 LOG.warn(
                         "cannot write {}; after a restart without a majority, revocations may be missing: {}",

@@ -6,16 +6,13 @@ import io.craton.hsm.auth.settings.OperatorSettingsCodec;
 import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.files.CheckedFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -70,15 +67,10 @@ public final class OperatorSettingsService {
         this.secrets = new ProviderSecrets(key);
         this.trail = trail;
         this.certificates = new OperatorCertificateService(configuration.node().dataDirectory());
-        this.rules = new AccessRules(Files.exists(copy) ? read(copy) : file.settings());
-    }
-
-    private static OperatorSettings read(Path copy) throws IOException {
-        try (InputStream in = Files.newInputStream(copy)) {
-            return OperatorSettingsCodec.decode(in.readNBytes(OperatorSettingsCodec.MAX_BYTES + 1));
-        } catch (CorruptRecordException e) {
-            throw new IOException(copy + " is damaged; delete it, and the node reads the settings from the cluster", e);
-        }
+        this.rules = new AccessRules(new CheckedFile(copy)
+                .read(OperatorSettingsCodec.MAX_BYTES)
+                .map(OperatorSettingsCodec::decode)
+                .orElseGet(file::settings));
     }
 
     /** Ends the use of a store. */
@@ -204,7 +196,7 @@ public final class OperatorSettingsService {
 
     private void keepCopy(OperatorSettings settings) {
         try {
-            PrivateFile.replace(copy, OperatorSettingsCodec.encode(settings));
+            new CheckedFile(copy).write(OperatorSettingsCodec.encode(settings));
         } catch (IOException e) {
             LOG.warn(
                     "cannot write {}; after a restart without a majority, older settings apply: {}",

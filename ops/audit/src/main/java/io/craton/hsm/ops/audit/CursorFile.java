@@ -1,14 +1,15 @@
 package io.craton.hsm.ops.audit;
 
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.files.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 
 /** A durable position in the log, stored as a sequence number. One thread may move it; any thread may read it. */
 final class CursorFile {
+    private static final int MAX_BYTES = 32;
+
     private final Path file;
     private volatile long record;
 
@@ -17,18 +18,14 @@ final class CursorFile {
         this.record = record;
     }
 
-    /** Starts at 0 if the file does not exist. */
+    /** Starts at 0 if the file does not exist or is damaged, so that no record is skipped. */
     static CursorFile open(Path file) throws IOException {
-        try {
-            return new CursorFile(
-                    file,
-                    Files.exists(file)
-                            ? Long.parseLong(Files.readString(file, StandardCharsets.US_ASCII)
-                                    .strip())
-                            : 0);
-        } catch (NumberFormatException e) {
-            throw new IOException(file + " does not contain a number", e);
-        }
+        return new CursorFile(
+                file,
+                new CheckedFile(file)
+                        .read(MAX_BYTES)
+                        .map(text -> Long.parseLong(new String(text, StandardCharsets.US_ASCII).strip()))
+                        .orElse(0L));
     }
 
     long record() {
@@ -42,7 +39,7 @@ final class CursorFile {
 
     /** The new position is durable when this returns. */
     void move(long to) throws IOException {
-        PrivateFile.replace(file, (to + "\n").getBytes(StandardCharsets.US_ASCII));
+        new CheckedFile(file).write((to + "\n").getBytes(StandardCharsets.US_ASCII));
         record = to;
     }
 }

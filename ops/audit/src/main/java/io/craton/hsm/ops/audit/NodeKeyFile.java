@@ -3,6 +3,7 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.core.audit.NoteSigner;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,8 +29,8 @@ final class NodeKeyFile {
     private NodeKeyFile() {}
 
     /**
-     * Loads the key. Generates a new one if the file is missing or the cluster name has changed, as it does after a
-     * recovery; an operator must then also renew the node's log.
+     * Loads the key. Generates a new one if the file is missing or damaged, or the cluster name has changed, as it does
+     * after a recovery; an operator must then also renew the node's log.
      *
      * @param origin identifies the cluster
      */
@@ -36,19 +38,39 @@ final class NodeKeyFile {
         if (!Files.exists(file)) {
             return make(file, origin + "/" + node);
         }
+        if (isOfAnotherNode(file, node)) {
+            throw new AuditLogException(file + " does not contain the audit key of " + node);
+        }
         try {
-            List<String> lines = Files.readAllLines(file);
-            NoteKey key = NoteKey.parse(lines.getFirst())
-                    .filter(it -> lines.size() == LINES && it.name().endsWith("/" + node))
-                    .orElseThrow(() -> new AuditLogException(file + " does not contain the audit key of " + node));
+            List<String> lines = lines(file);
+            NoteKey key = publicKey(lines).filter(_ -> lines.size() == LINES).orElseThrow();
             if (!key.name().equals(origin + "/" + node)) {
                 LOG.warn("audit key {} belongs to a different cluster; generating a new key", key.name());
                 return make(file, origin + "/" + node);
             }
             return NoteSigner.of(key, Base64.getDecoder().decode(lines.getLast()));
         } catch (GeneralSecurityException | IllegalArgumentException | NoSuchElementException e) {
-            throw new AuditLogException(file + " does not contain a valid audit key", e);
+            CheckedFile.setAside(file);
+            return make(file, origin + "/" + node);
         }
+    }
+
+    /** False if the file is missing or damaged. */
+    static boolean isOfAnotherNode(Path file, String node) throws IOException {
+        return Files.exists(file)
+                && publicKey(lines(file))
+                        .filter(key -> !key.name().endsWith("/" + node))
+                        .isPresent();
+    }
+
+    private static List<String> lines(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+    }
+
+    private static Optional<NoteKey> publicKey(List<String> lines) {
+        return lines.stream().findFirst().flatMap(NoteKey::parse);
     }
 
     private static NoteSigner make(Path file, String name) throws IOException {

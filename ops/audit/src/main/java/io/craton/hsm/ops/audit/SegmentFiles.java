@@ -196,8 +196,7 @@ final class SegmentFiles {
     }
 
     private static AuditLogException changed(Path file, long after, @Nullable String why) {
-        return new AuditLogException("the audit log was changed: " + file + ", after byte " + after + ": " + why
-                + ". Keep a copy for investigation, then move the directory away to start the node");
+        return new AuditLogException("the audit log was changed: " + file + ", after byte " + after + ": " + why);
     }
 
     private static End end(Path file, String node) throws IOException, AuditLogException {

@@ -5,6 +5,7 @@ import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.CompactRange;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,20 +44,22 @@ final class TreeCopy implements AutoCloseable {
         this.note = note;
     }
 
-    /**
-     * Opens the copy in {@code directory}.
-     *
-     * @throws AuditLogException if the newest file has been modified
-     */
-    static TreeCopy open(Path directory) throws IOException, AuditLogException {
+    /** Opens the copy in {@code directory}. A damaged file is set aside, and the copy continues from the one before. */
+    static TreeCopy open(Path directory) throws IOException {
         SegmentFiles files = SegmentFiles.ofTree(directory);
         TreeCopy copy = new TreeCopy(files, directory.resolve(AuditFiles.CHECKPOINT));
         for (Path file : files.list().reversed()) {
-            if (copy.read(file)) {
-                return copy;
+            try {
+                if (copy.read(file)) {
+                    return copy;
+                }
+                // A crash left the file without a first line.
+                Files.delete(file);
+            } catch (AuditLogException e) {
+                LOG.error("ALARM: {}", e.getMessage());
+                CheckedFile.setAside(file);
+                return open(directory);
             }
-            // A crash left the file without a first line.
-            Files.delete(file);
         }
         return copy;
     }

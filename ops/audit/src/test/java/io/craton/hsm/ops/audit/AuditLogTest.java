@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -169,6 +170,25 @@ class AuditLogTest {
                 .hasMessageContaining("the oldest file has no records, and the files before it are missing");
         Files.write(other, new byte[(int) SegmentFiles.MAX_CUT_BYTES + 1]);
         assertThatThrownBy(this::open).hasMessageContaining("a crash cannot explain that many");
+    }
+
+    @Test
+    void aNodeKeepsADamagedLogAndBeginsANewOne() throws Exception {
+        try (AuditLog log = open()) {
+            log.write(entry("One"));
+            log.write(entry("Two"));
+        }
+        Path file = segments().getFirst();
+        String damaged = Files.readString(file).replace("\"One\"", "\"Ond\"");
+        Files.writeString(file, damaged);
+        Clock clock = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
+
+        LogReplacement.open(directory(), directory().resolveSibling("audit.key"), NODE, clock)
+                .close();
+
+        Path kept = directory().resolveSibling(directory().getFileName() + "-0.damaged");
+        assertThat(kept.resolve(file.getFileName())).hasContent(damaged);
+        assertThat(Files.readAllLines(file)).singleElement().asString().contains("ReplaceAuditLog");
     }
 
     @Test

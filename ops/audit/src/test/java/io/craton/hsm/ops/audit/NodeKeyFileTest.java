@@ -38,12 +38,12 @@ class NodeKeyFileTest {
     }
 
     @Test
-    void refusesAnotherNodesKeyAndInvalidKeys() throws IOException {
+    void refusesAnotherNodesKeyAndReplacesADamagedOne() throws IOException, AuditLogException {
         assertThatThrownBy(() -> NodeKeyFile.open(file, "craton-hsm/prod", "n2"))
                 .isInstanceOf(AuditLogException.class)
                 .hasMessage(file + " does not contain the audit key of n2");
         Files.writeString(file, "");
-        assertThatThrownBy(() -> NodeKeyFile.open(file, "craton-hsm/prod", "n1"))
-                .isInstanceOf(AuditLogException.class);
+        assertThat(NodeKeyFile.open(file, "craton-hsm/prod", "n1").key()).isNotEqualTo(first);
+        assertThat(file.resolveSibling("audit.key.damaged")).exists();
     }
 }

@@ -2,10 +2,9 @@ package io.craton.hsm.ops.upgrade;
 
 import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.files.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -15,31 +14,22 @@ import java.nio.file.Path;
 public final class KnownLevel {
     private static final int MAX_BYTES = 16;
 
-    private final Path file;
+    private final CheckedFile file;
 
     /** Written while holding this object's lock, after the file has been written. */
     private volatile ClusterLevel known;
 
-    private KnownLevel(Path file, ClusterLevel known) {
+    private KnownLevel(CheckedFile file, ClusterLevel known) {
         this.file = file;
         this.known = known;
     }
 
     /** @throws IOException with a one-line message if the file is unreadable or the level is too high for this build */
     public static KnownLevel open(Path dataDirectory) throws IOException {
-        Path file = dataDirectory.resolve("cluster-level");
-        ClusterLevel known = ClusterLevel.NONE;
-        if (Files.exists(file)) {
-            if (Files.size(file) > MAX_BYTES) {
-                throw new IOException(file + " does not contain a valid cluster level");
-            }
-            try {
-                known = new ClusterLevel(Integer.parseInt(
-                        Files.readString(file, StandardCharsets.US_ASCII).strip()));
-            } catch (IllegalArgumentException e) {
-                throw new IOException(file + " does not contain a valid cluster level", e);
-            }
-        }
+        CheckedFile file = new CheckedFile(dataDirectory.resolve("cluster-level"));
+        ClusterLevel known = file.read(MAX_BYTES)
+                .map(text -> new ClusterLevel(Integer.parseInt(new String(text, StandardCharsets.US_ASCII).strip())))
+                .orElse(ClusterLevel.NONE);
         KnownLevel level = new KnownLevel(file, known);
         if (level.isUnsupported()) {
             throw new IOException(level.refusal());
@@ -54,7 +44,7 @@ public final class KnownLevel {
     /** @throws IOException if the level cannot be stored; the known level then stays unchanged */
     synchronized void learn(ClusterLevel agreed) throws IOException {
         if (agreed.level() > known.level()) {
-            PrivateFile.replace(file, (agreed.level() + "\n").getBytes(StandardCharsets.US_ASCII));
+            file.write((agreed.level() + "\n").getBytes(StandardCharsets.US_ASCII));
             known = agreed;
         }
     }

@@ -38,12 +38,12 @@ class KnownLevelTest {
     }
 
     @Test
-    void refusesAFileThatHoldsSomethingElse() throws IOException {
-        for (String content : new String[] {"", "two", "-1", "2222222222222222222"}) {
-            Files.writeString(data.resolve("cluster-level"), content);
-            assertThatThrownBy(() -> KnownLevel.open(data))
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining("cluster-level");
-        }
+    void setsADamagedFileAsideAndLearnsTheLevelAgain() throws IOException {
+        KnownLevel.open(data).learn(new ClusterLevel(1));
+        Path file = data.resolve("cluster-level");
+        Files.writeString(file, Files.readString(file).replaceFirst("1", "9"));
+
+        assertThat(KnownLevel.open(data).get()).isEqualTo(ClusterLevel.NONE);
+        assertThat(data.resolve("cluster-level.damaged")).exists();
     }
 }

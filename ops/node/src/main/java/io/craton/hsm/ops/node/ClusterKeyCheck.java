@@ -2,10 +2,9 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.files.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 
@@ -17,36 +16,34 @@ import java.security.MessageDigest;
 final class ClusterKeyCheck {
     private static final byte[] TEXT = "craton-hsm cluster key check v1".getBytes(StandardCharsets.US_ASCII);
 
+    private static final int MAX_BYTES = 256;
+
     private ClusterKeyCheck() {}
 
     static void check(ClusterKey key, Path keyFile, Path dataDirectory) throws NodeStartException {
-        Path file = file(dataDirectory);
+        CheckedFile file = file(dataDirectory);
         try {
             byte[] present = key.authenticate(Purpose.JOURNAL, TEXT);
-            if (!Files.exists(file)) {
-                PrivateFile.replace(file, present);
-                return;
-            }
-            byte[] found = Files.readAllBytes(file);
-            if (key.verify(Purpose.JOURNAL, TEXT, found)) {
+            byte[] found = file.read(MAX_BYTES).orElse(null);
+            if (found == null || key.verify(Purpose.JOURNAL, TEXT, found)) {
                 if (!MessageDigest.isEqual(found, present)) {
-                    PrivateFile.replace(file, present);
+                    file.write(present);
                 }
             } else {
                 throw new NodeStartException("cluster key file " + keyFile
                         + " does not match the key that data directory " + dataDirectory + " was written with");
             }
         } catch (IOException e) {
-            throw new NodeStartException("cannot use " + file + ": " + e.getMessage(), e);
+            throw new NodeStartException("cannot use " + file.path() + ": " + e.getMessage(), e);
         }
     }
 
     /** Associates the data directory with the active key, so that the other keys can be removed. */
     static void remember(ClusterKey key, Path dataDirectory) throws IOException {
-        PrivateFile.replace(file(dataDirectory), key.authenticate(Purpose.JOURNAL, TEXT));
+        file(dataDirectory).write(key.authenticate(Purpose.JOURNAL, TEXT));
     }
 
-    private static Path file(Path dataDirectory) {
-        return dataDirectory.resolve("cluster-key.check");
+    private static CheckedFile file(Path dataDirectory) {
+        return new CheckedFile(dataDirectory.resolve("cluster-key.check"));
     }
 }

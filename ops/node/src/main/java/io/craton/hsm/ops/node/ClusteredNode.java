@@ -26,6 +26,7 @@ import io.craton.hsm.crypto.memory.SecretMemoryException;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
+import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.ops.admin.Drain;
 import io.craton.hsm.ops.admin.LocalNode;
 import io.craton.hsm.ops.alerts.AlertBoard;
@@ -53,6 +54,7 @@ import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftStartException;
+import io.craton.hsm.raft.StorageStatus;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
 import java.time.Clock;
@@ -78,7 +80,6 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private static final Logger LOG = LoggerFactory.getLogger(ClusteredNode.class);
     private static final long WATCH_MILLIS = 1_000;
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
-    private static final long RETRY_MILLIS = 100;
 
     private final NodeConfiguration configuration;
     private final NodeFoundation foundation;
@@ -95,14 +96,19 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private final AlertBoard alerts = new AlertBoard();
     private final AlertMonitor monitor;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private final CompletableFuture<String> restart = new CompletableFuture<>();
+    private final DataDisk disk;
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-watch").factory());
 
     /** Null during a restart. Written while holding this object's lock. */
     private volatile @Nullable ServingParts serving;
 
-    /** Whether every token has responded since {@link #serving} was started. */
-    private volatile boolean answered;
+    /** Replaced together with {@link #serving}. */
+    private volatile TokenProbe tokens = new TokenProbe();
+
+    /** Whether this node has reacted to a stopped replica. Used only by {@link #watch}. */
+    private boolean handedOver;
 
     /** Null if the API is disabled. Written before the node is published. */
     private @Nullable AdminEndpoint api;
@@ -118,6 +124,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
         this.audit = foundation.audit();
         this.crypto = foundation.crypto();
         this.raft = foundation.raft();
+        this.disk = DataDisk.of(configuration);
         this.groups = new GroupReports(raft);
         this.majority = new Majority(raft.groups(), System::nanoTime);
         raft.addListener(majority);
@@ -219,6 +226,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                     new SelfTestMonitor(node.crypto, configuration.crypto().selfTestEvery(), node::stepAside));
             node.membership.begin(node.new Host());
             node.audit.follow(node::auditTree);
+            node.raft.startScrub();
             started.add(node.monitor).start();
             started.add(node.backups).start();
             var unused =
@@ -239,9 +247,9 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private synchronized void startServing() throws NodeStartException {
         ServingParts parts =
                 ServingParts.start(configuration, foundation, membership, majority, local, failure::complete);
-        answered = false;
+        tokens = new TokenProbe();
         serving = parts;
-        watch.execute(this::askTokens);
+        watch.execute(() -> askTokens(parts));
         var _ = parts.ended().thenRunAsync(this::restartServing, watch);
     }
 
@@ -274,20 +282,19 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
     }
 
-    /**
-     * Polls until every token has responded once. Before that, applications could be told that the cluster is
-     * unreachable.
-     */
-    private void askTokens() {
-        ServingParts parts = serving;
-        if (parts == null) {
+    /** Asks every token again and again, so that a node whose tokens cannot be loaded does not report that it serves. */
+    private void askTokens(ServingParts parts) {
+        TokenProbe probe = tokens;
+        if (!parts.equals(serving)) {
             return;
         }
-        answered = parts.tokensAnswer(TOKEN_TIMEOUT);
-        if (answered) {
+        boolean isFirst = !probe.hasEverAnswered();
+        Duration pause = probe.record(parts.tokensAnswer(TOKEN_TIMEOUT), System.nanoTime());
+        if (isFirst && probe.hasEverAnswered()) {
             Thread.ofVirtual().name("craton-break-glass").start(() -> ensureBreakGlass(parts));
-        } else if (!watch.isShutdown()) {
-            var unused = watch.schedule(this::askTokens, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        if (!watch.isShutdown()) {
+            var _ = watch.schedule(() -> askTokens(parts), pause.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -354,6 +361,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             public Optional<TokenBackups> tokenBackups() {
                 return Optional.ofNullable(serving)
                         .flatMap(parts -> NodeBackups.ofTokens(configuration, foundation, parts));
+            }
+
+            @Override
+            public Optional<StorageStatus> storage() {
+                return Optional.of(raft.storage());
             }
 
             @Override
@@ -458,23 +470,56 @@ public final class ClusteredNode implements NodeAssembly.Running {
     }
 
     private void poll() {
-        if (!membership.isLeaving()) {
-            groups.dead()
-                    .ifPresent(group -> failure.complete("the replica of group " + group
-                            + " has stopped permanently; unless the node was removed from the cluster, restart it"
-                            + " so that it catches up from the other nodes"));
-        }
         try {
+            if (!membership.isLeaving() && groups.dead().isPresent()) {
+                handleStoppedReplica();
+            }
             handOver.rebalance();
         } catch (RuntimeException e) {
-            LOG.warn("preferred leader check failed: {}", e.toString());
+            LOG.warn("the periodic check of the replicas failed: {}", e.toString());
         }
+    }
+
+    /** Until a restart can help, the node stays up without applications, so that it can report the fault. */
+    private void handleStoppedReplica() {
+        StorageStatus storage = raft.storage();
+        if (storage.needsRestart() && disk.problem().isEmpty()) {
+            restart.complete(String.join("; ", storage.faults()));
+            return;
+        }
+        Optional.ofNullable(serving).ifPresent(ServingParts::closeGateway);
+        if (!handedOver) {
+            handedOver = true;
+            handOver.all();
+        }
+    }
+
+    @Override
+    public Optional<String> storageFault() {
+        return disk.lackOfSpace()
+                .or(() -> raft.storage().faults().stream().findFirst())
+                .or(() -> raft.storage().rebuilds().stream()
+                        .filter(rebuild -> rebuild.finished().isEmpty())
+                        .map(StorageStatus.Rebuild::describe)
+                        .findFirst())
+                .or(() -> audit.isWritable()
+                        ? Optional.empty()
+                        : Optional.of("the audit log cannot be written; check the disk of " + disk.directory()));
+    }
+
+    OpenKeyFile copyClusterKeys() {
+        return foundation.clusterKey().copyKeys();
+    }
+
+    @Override
+    public CompletionStage<String> restart() {
+        return restart;
     }
 
     @Override
     public boolean serving() {
         ServingParts parts = serving;
-        return parts != null && parts.isGatewayOpen() && answered && groups.ready() && audit.isWritable();
+        return parts != null && parts.isGatewayOpen() && tokens.isAnswering() && groups.ready() && audit.isWritable();
     }
 
     /** Reacts to changes in this node's membership. */
@@ -482,7 +527,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
         @Override
         public void mayServe() {
             ServingParts parts = serving;
-            if (parts != null) {
+            if (parts != null && groups.dead().isEmpty()) {
                 try {
                     parts.openGateway();
                 } catch (NodeStartException e) {

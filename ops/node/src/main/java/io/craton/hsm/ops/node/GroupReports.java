@@ -39,7 +39,7 @@ final class GroupReports {
                 .allMatch(status -> status.alive() && status.leader().isPresent() && status.appliedIndex() >= 0);
     }
 
-    /** A group whose local replica has stopped permanently, if any. */
+    /** A group whose local replica has stopped, if any. */
     Optional<GroupId> dead() {
         return raft.groups().stream()
                 .filter(group -> !raft.status(group).alive())

@@ -154,6 +154,7 @@ final class LeadershipHandOver {
                 && node.groups().stream()
                         .filter(it -> it.name().equals(group.toString()))
                         .anyMatch(it -> it.alive()
+                                && it.role() == NodeDescription.Role.FOLLOWER
                                 && it.leader().equals(Optional.of(raft.name()))
                                 && it.appliedIndex() >= applied - NodeCondition.MAX_LAG_ENTRIES);
     }

@@ -9,19 +9,32 @@ import ch.qos.logback.core.LayoutBase;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.ops.config.LogFormat;
+import io.craton.hsm.raft.JournalException;
+import io.craton.hsm.raft.NotLeaderException;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * Formats the lines of the node's log. An exception becomes part of the message. Its stack trace is added only for
- * errors in our own code, or if the logger is at the debug level. Thread-safe.
+ * defects in our own code, or if the logger is at the debug level. Thread-safe.
  */
 public final class LogLayout extends LayoutBase<ILoggingEvent> {
     private static final String OWN_CODE = "io.craton.";
     private static final int MAX_CAUSES = 4;
+
+    /** The beginnings of the names of exceptions that report a missing leader or a failed disk, not a defect. */
+    private static final List<String> OUTAGES = List.of(
+            JournalException.class.getName(),
+            NotLeaderException.class.getName(),
+            "java.nio.file.FileSystemException",
+            "java.util.concurrent.TimeoutException",
+            "org.apache.pekko.pattern.CircuitBreakerOpenException",
+            "org.rocksdb.");
+
     private static final int LOGGER_COLUMNS = 24;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
@@ -56,7 +69,7 @@ public final class LogLayout extends LayoutBase<ILoggingEvent> {
             return "";
         }
         IThrowableProxy failure = event.getThrowableProxy();
-        boolean isOwnError = event.getLevel().equals(Level.ERROR) && isOwn(event);
+        boolean isOwnError = event.getLevel().equals(Level.ERROR) && isOwn(event) && !isOutage(failure);
         String trace = failure != null && (debugging || isOwnError) ? ThrowableProxyUtil.asString(failure) : "";
         String message = event.getFormattedMessage()
                 + causes(failure)
@@ -88,6 +101,19 @@ public final class LogLayout extends LayoutBase<ILoggingEvent> {
         return event.getLoggerName().startsWith("org.apache.ratis.")
                 && (String.valueOf(event.getMessage()).contains("Failed to recognize")
                         || (failure != null && failure.getClassName().endsWith(".ServerNotReadyException")));
+    }
+
+    /** An election or a disk fault fails many calls at once. Their stack traces say nothing about the cause. */
+    private static boolean isOutage(@Nullable IThrowableProxy failure) {
+        IThrowableProxy cause = failure;
+        for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
+            if (OUTAGES.stream().anyMatch(cause.getClassName()::startsWith)
+                    || String.valueOf(cause.getMessage()).contains("No space left on device")) {
+                return true;
+            }
+            cause = cause.getCause();
+        }
+        return false;
     }
 
     private static boolean isOwn(ILoggingEvent event) {

@@ -19,6 +19,9 @@ public interface NodeAssembly {
     /** Waits until the cluster key is available, or {@code stopped} completes. Called before each {@link #start}. */
     default void unseal(NodeConfiguration configuration, CompletableFuture<?> stopped) throws NodeStartException {}
 
+    /** Called before the running components are closed for a restart, so that the next start needs no unsealing. */
+    default void prepareRestart() {}
+
     /** What the node waits for, while it is sealed. Thread-safe. */
     default Optional<String> sealed() {
         return Optional.empty();
@@ -27,7 +30,8 @@ public interface NodeAssembly {
     /** The running components. Thread-safe. */
     interface Running extends AutoCloseable {
         /**
-         * Whether PKCS#11 requests are served: the self-tests passed, the gateway is open and every group has a leader.
+         * Whether PKCS#11 requests are served: the self-tests passed, the gateway is open, every group has a leader and
+         * every token responds.
          */
         boolean serving();
 
@@ -44,6 +48,12 @@ public interface NodeAssembly {
 
         /** Completes with a one-line reason when a component fails permanently and the process must restart. */
         CompletionStage<String> failure();
+
+        /** Completes with a one-line reason when the components must be closed and started again in this process. */
+        CompletionStage<String> restart();
+
+        /** What is wrong with the node's disk or files, in one line. Does not block. */
+        Optional<String> storageFault();
 
         /** Stops all components in an order that loses no data. The caller enforces the timeout. Idempotent. */
         @Override

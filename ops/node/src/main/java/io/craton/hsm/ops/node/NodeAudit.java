@@ -18,6 +18,7 @@ import io.craton.hsm.ops.audit.AuditProblem;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.audit.AuditedHsm;
 import io.craton.hsm.ops.audit.Exports;
+import io.craton.hsm.ops.audit.LogReplacement;
 import io.craton.hsm.ops.audit.NameTracker;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.audit.RecordNames;
@@ -103,21 +104,27 @@ final class NodeAudit implements AutoCloseable {
         return configuration.node().dataDirectory().resolve("audit");
     }
 
+    private static Path keyFile(NodeConfiguration configuration) {
+        return configuration.node().dataDirectory().resolve("audit.key");
+    }
+
+    static AuditLog openLog(NodeConfiguration configuration) throws AuditLogException, IOException {
+        return LogReplacement.open(
+                directory(configuration),
+                keyFile(configuration),
+                configuration.node().name(),
+                Clock.systemUTC());
+    }
+
     /** Opens the audit log and records the start. The node does not start if that record cannot be written. */
     static NodeAudit start(NodeConfiguration configuration) throws NodeStartException {
-        Path data = configuration.node().dataDirectory();
         Path directory = directory(configuration);
         String node = configuration.node().name();
         Clock clock = Clock.systemUTC();
         try (CloseStack started = new CloseStack()) {
-            AuditLog log = started.add(AuditLog.open(directory, node, clock));
+            AuditLog log = started.add(openLog(configuration));
             AuditTreeUpdater tree = started.add(AuditTreeUpdater.open(
-                    directory,
-                    data.resolve("audit.key"),
-                    configuration.cluster().name(),
-                    node,
-                    log,
-                    clock));
+                    directory, keyFile(configuration), configuration.cluster().name(), node, log, clock));
             NodeAudit audit = new NodeAudit(
                     log,
                     tree,

@@ -7,6 +7,7 @@ import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.status.ServiceNotifier;
 import io.craton.hsm.ops.status.StatusServer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,12 +21,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The lifecycle of a node process. It locks the data directory, opens the status socket, starts the components and runs
- * until one fails permanently or {@link #stop} is called. Any thread may call {@code stop}, even during startup.
+ * until one fails permanently or {@link #stop} is called. When a replica has stopped, it closes the components and
+ * starts them again, so that a node repairs itself without a service manager. Any thread may call {@code stop}, even during startup.
  */
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
+    /** Components that need a restart sooner than this after their start are restarted with growing pauses. */
+    private static final Duration STABLE = Duration.ofSeconds(30);
+
+    /** If closing the components for a restart takes longer, the process ends. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(2);
+
     private final NodeConfiguration configuration;
+    private final NodeAssembly assembly;
     private final NodeStarter starter;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -34,6 +43,7 @@ public final class NodeProcess {
 
     public NodeProcess(NodeConfiguration configuration, NodeAssembly assembly) {
         this.configuration = configuration;
+        this.assembly = assembly;
         this.starter = new NodeStarter(configuration, assembly, failure);
     }
 
@@ -49,16 +59,7 @@ public final class NodeProcess {
                 ServiceNotifier notifier =
                         ServiceNotifier.start(Optional.ofNullable(System.getenv("NOTIFY_SOCKET")), this::report)) {
             try {
-                NodeAssembly.Running parts = starter.start();
-                running = parts;
-                notifier.update();
-                LOG.info(
-                        "node {} of cluster {} started, gateway {}",
-                        configuration.node().name(),
-                        configuration.cluster().name(),
-                        configuration.gateway().socket());
-                parts.failure().thenAccept(failure::complete);
-                awaitEnd();
+                runParts(notifier);
             } finally {
                 stopping = true;
                 notifier.update();
@@ -66,6 +67,43 @@ public final class NodeProcess {
             }
         } finally {
             ended.complete(null);
+        }
+    }
+
+    private void runParts(ServiceNotifier notifier) throws NodeStartException {
+        Duration pause = NodeStarter.FIRST_PAUSE;
+        do {
+            NodeAssembly.Running parts = starter.start();
+            long startedNanos = System.nanoTime();
+            running = parts;
+            notifier.update();
+            LOG.info(
+                    "node {} of cluster {} started, gateway {}",
+                    configuration.node().name(),
+                    configuration.cluster().name(),
+                    configuration.gateway().socket());
+            parts.failure().thenAccept(failure::complete);
+            CompletableFuture<String> restart = parts.restart().toCompletableFuture();
+            CompletableFuture.anyOf(failure, restart).join();
+            if (!failure.isDone()) {
+                boolean wasStable = System.nanoTime() - startedNanos >= STABLE.toNanos();
+                pause = wasStable ? NodeStarter.FIRST_PAUSE : NodeStarter.pauseAfter(pause);
+                closeForRestart(parts, restart.join());
+                starter.announceRestart(restart.join(), pause);
+            }
+        } while (!failure.isDone());
+        awaitEnd();
+    }
+
+    private void closeForRestart(NodeAssembly.Running parts, String reason) throws NodeStartException {
+        LOG.warn("node {} restarts its components: {}", configuration.node().name(), reason);
+        assembly.prepareRestart();
+        starter.announceRestart(reason, Duration.ZERO);
+        running = null;
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(
+                () -> CloseStack.close(parts), Thread.ofPlatform().daemon().name("craton-restart")::start);
+        if (!NodeStarter.isDoneWithin(closed, CLOSE_TIMEOUT)) {
+            throw new NodeStartException("the components did not stop for a restart; start the node again: " + reason);
         }
     }
 
@@ -132,11 +170,15 @@ public final class NodeProcess {
         if (parts == null) {
             return starter.sealed().orElse(starter.obstacle());
         }
-        if (serving || stopping) {
+        if (stopping) {
             return null;
         }
         if (parts.hasFailedSelfTest()) {
             return "a cryptographic self-test failed; see the node log for details";
+        }
+        Optional<String> storage = parts.storageFault();
+        if (serving || storage.isPresent()) {
+            return storage.orElse(null);
         }
         String leaderless = parts.groups().stream()
                 .filter(group -> group.leader() == null)
@@ -146,7 +188,7 @@ public final class NodeProcess {
             return "no leader has been elected for " + leaderless
                     + ": too few nodes are running, or this node cannot reach them";
         }
-        return "not all tokens have responded yet, or the node is not a cluster member yet";
+        return "a token does not respond (see the log of its leader), or the node is not a cluster member yet";
     }
 
     private StatusServer startStatus() throws NodeStartException {

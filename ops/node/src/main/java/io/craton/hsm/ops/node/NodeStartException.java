@@ -8,43 +8,54 @@ import java.util.concurrent.TimeoutException;
 public final class NodeStartException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final boolean removal;
-
-    public NodeStartException(String line) {
-        this(line, false);
+    private enum Kind {
+        FAILURE,
+        TEMPORARY,
+        REMOVAL
     }
 
-    private NodeStartException(String line, boolean removal) {
+    private final Kind kind;
+
+    public NodeStartException(String line) {
+        this(line, Kind.FAILURE);
+    }
+
+    private NodeStartException(String line, Kind kind) {
         super(line);
-        this.removal = removal;
+        this.kind = kind;
     }
 
     public NodeStartException(String line, Throwable cause) {
         super(line, cause);
-        this.removal = false;
+        this.kind = Kind.FAILURE;
     }
 
     /** The node was removed from its cluster, so restarting it does not help. */
     static NodeStartException removal(String line) {
-        return new NodeStartException(line, true);
+        return new NodeStartException(line, Kind.REMOVAL);
+    }
+
+    static NodeStartException temporary(String line) {
+        return new NodeStartException(line, Kind.TEMPORARY);
     }
 
     public boolean isRemoval() {
-        return removal;
+        return kind == Kind.REMOVAL;
     }
 
     /**
-     * Whether a retry may succeed: an address could not be resolved or bound, or an operation timed out. All other
-     * failures, such as a wrong key or a damaged file, are permanent and stop the node at once.
+     * Whether a retry may succeed: an address could not be resolved or bound, an operation timed out, or the disk
+     * is full. All other failures, such as a wrong key, are permanent and stop the node at once.
      */
     public boolean isTemporary() {
         for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof BindException
                     || cause instanceof UnknownHostException
-                    || cause instanceof TimeoutException) {
+                    || cause instanceof TimeoutException
+                    || String.valueOf(cause.getMessage()).contains("No space left on device")) {
                 return true;
             }
         }
-        return false;
+        return kind == Kind.TEMPORARY;
     }
 }

@@ -29,6 +29,7 @@ final class NodeStarter {
 
     private final NodeConfiguration configuration;
     private final NodeAssembly assembly;
+    private final DataDisk disk;
     private final CompletableFuture<?> stopped;
     private volatile @Nullable String obstacle;
 
@@ -36,6 +37,7 @@ final class NodeStarter {
     NodeStarter(NodeConfiguration configuration, NodeAssembly assembly, CompletableFuture<?> stopped) {
         this.configuration = configuration;
         this.assembly = assembly;
+        this.disk = DataDisk.of(configuration);
         this.stopped = stopped;
     }
 
@@ -55,20 +57,37 @@ final class NodeStarter {
         Duration pause = FIRST_PAUSE;
         while (true) {
             try {
+                requireUsableDisk();
                 requireResolvedHosts();
                 assembly.unseal(configuration, stopped);
                 return startOnce();
             } catch (NodeStartException e) {
-                if (!e.isTemporary()) {
+                Optional<String> diskProblem = e.isRemoval() || stopped.isDone() ? Optional.empty() : disk.problem();
+                if (diskProblem.isEmpty() && !e.isTemporary()) {
                     throw e;
                 }
-                waitFor(e.getMessage() + "; retrying until the node can start");
+                waitFor(diskProblem.orElse(e.getMessage()) + "; retrying until the node can start");
+                // Asking the disk again costs next to nothing.
+                pause = diskProblem.isPresent() ? FIRST_PAUSE : pause;
             }
             if (isDoneWithin(stopped, pause)) {
                 throw new NodeStartException("stopped while starting");
             }
             pause = pauseAfter(pause);
         }
+    }
+
+    private void requireUsableDisk() throws NodeStartException {
+        Optional<String> problem = disk.problem();
+        if (problem.isPresent()) {
+            throw NodeStartException.temporary(problem.get());
+        }
+    }
+
+    /** Shows why the components are started again, and waits for {@code pause} or a request to stop. */
+    void announceRestart(String reason, Duration pause) throws NodeStartException {
+        obstacle = "restarting, because " + reason;
+        var _ = isDoneWithin(stopped, pause);
     }
 
     /** The listeners report an unknown name in different ways, and only after the self-tests have run. */

@@ -43,6 +43,8 @@ public final class SealedStart implements NodeAssembly {
     /** Kept until the node has started, so that another attempt needs no new shares. */
     private volatile @Nullable KeyFileAccess access;
 
+    private volatile @Nullable ClusteredNode started;
+
     @Override
     public void unseal(NodeConfiguration configuration, CompletableFuture<?> stopped) throws NodeStartException {
         KeyFileAccess before = access == null ? KeyFileAccess.plain(configuration) : access;
@@ -75,7 +77,7 @@ public final class SealedStart implements NodeAssembly {
         String name = configuration.node().name();
         NodeCertificates certificates = NodeCertificates.open(configuration);
         try (CloseStack started = new CloseStack()) {
-            AuditLog log = started.add(AuditLog.open(NodeAudit.directory(configuration), name, Clock.systemUTC()));
+            AuditLog log = started.add(NodeAudit.openLog(configuration));
             OperatorTrail trail = new OperatorTrail(log, Clock.systemUTC());
             List<NodeAddress> members = members(configuration);
             SealedPeers peers = new SealedPeers(name, () -> members, certificates.node(), trail);
@@ -138,8 +140,16 @@ public final class SealedStart implements NodeAssembly {
     @Override
     public Running start(NodeConfiguration configuration) throws NodeStartException {
         KeyFileAccess keys = Objects.requireNonNull(access, "unseal comes first");
-        Running node = ClusteredNode.start(configuration, keys);
+        ClusteredNode node = ClusteredNode.start(configuration, keys);
         keys.close();
+        started = node;
         return node;
+    }
+
+    @Override
+    public void prepareRestart() {
+        access = Objects.requireNonNull(access)
+                .with(Objects.requireNonNull(started).copyClusterKeys());
+        started = null;
     }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code starting}, {@code sealed}, {@code serving}, {@code waiting} (for a leader), {@code no-majority} (no leader for
  *     longer than an election), {@code error} (a self-test failed) or {@code stopping}; an unresponsive node is {@code
  *     silent} if its process exists and {@code down} otherwise
- * @param reason why the node is not serving, for operators; absent if it is serving or the state is self-explanatory
+ * @param reason why the node is not serving, for operators; absent if the state is self-explanatory. A serving
+ *     node has a reason only if its disk or its files have a fault
  * @param serving whether the node is serving PKCS#11 requests
  * @param adminUrl the URL of the administration API; absent if it is disabled or the node did not respond
  * @param groupsLed the groups that this node leads and that are ready for writes

@@ -7,6 +7,7 @@ import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.raft.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -105,6 +106,8 @@ final class AlertTriggers {
             case DISK_SPACE_LOW -> new Caused(victim, set(FREE_MEGABYTES, 99));
             case DISK_ALMOST_FULL -> new Caused(victim, set(FREE_MEGABYTES, 19));
             case AUDIT_LOG_FILLING -> new Caused(victim, set(FREE_MEGABYTES, 300));
+            case STORAGE_FAULT -> new Caused(victim, fillDiskBeforeElection());
+            case STORAGE_REPAIRED -> new Caused(victim, damageSmallFile());
             case CERTIFICATE_EXPIRING -> new Caused(" on " + victim, addAuthorityWithDaysLeft(5));
             case CERTIFICATE_EXPIRED -> new Caused(" on " + victim, addAuthorityWithDaysLeft(-5));
             case TLS_FILES_REJECTED ->
@@ -131,6 +134,29 @@ final class AlertTriggers {
             Files.delete(backups);
             Files.move(away, backups);
         };
+    }
+
+    /** The victim cannot store its next vote. One of the two transfers causes an election. */
+    private Repair fillDiskBeforeElection() throws IOException {
+        Repair free = set(FREE_MEGABYTES, 1);
+        Path draft = configuration
+                .node()
+                .dataDirectory()
+                .resolve("raft/log/" + GroupId.META.uuid(configuration.cluster().name()) + "/current/raft-meta.new");
+        Files.createSymbolicLink(draft, Path.of("/dev/full"));
+        admin.doneWhenAvailable("cluster transfer meta n1");
+        admin.doneWhenAvailable("cluster transfer meta n3");
+        return () -> {
+            Files.deleteIfExists(draft);
+            free.run();
+        };
+    }
+
+    private Repair damageSmallFile() throws IOException {
+        Path file = configuration.node().dataDirectory().resolve("cluster-key.check");
+        Files.writeString(file, "damaged");
+        restartVictim();
+        return () -> Files.delete(file.resolveSibling("cluster-key.check.damaged"));
     }
 
     private Repair pause(String... nodes) {

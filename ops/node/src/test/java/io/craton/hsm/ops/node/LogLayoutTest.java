@@ -9,8 +9,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.ops.config.LogFormat;
 import io.craton.hsm.ops.node.LogLayout.Style;
+import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.NotLeaderException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,13 @@ class LogLayoutTest {
                 .hasLineCount(1)
                 .endsWith("failed: java.io.IOException: a, caused by java.io.IOException: b\n");
         assertThat(layout.format(event, TEXT, true)).contains("\tat ");
+    }
+
+    @Test
+    void printsNoStackTraceForACallThatAnElectionHasFailed() {
+        Exception failure = new IllegalStateException(new NotLeaderException(GroupId.META, Optional.empty()));
+        assertThat(layout.format(event(OWN, Level.ERROR, "failed", failure), TEXT, false))
+                .hasLineCount(1);
     }
 
     @Test

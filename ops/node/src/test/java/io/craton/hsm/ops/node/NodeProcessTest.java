@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
@@ -82,6 +83,24 @@ class NodeProcessTest {
         awaitReason("no leader has been elected for g2");
         assertThat(node.stop()).isTrue();
         run.get(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void namesAFullDiskRatherThanTheMissingLeaderAndRestartsItsComponents() throws Exception {
+        Parts second = new Parts();
+        second.serving = true;
+        NodeProcess node = new NodeProcess(configuration, c -> parts.closed ? second : parts);
+        CompletableFuture<Void> run = run(node);
+        parts.withoutMajority = true;
+        parts.storageFault = Optional.of("the disk is full");
+        awaitReason("the disk is full");
+
+        parts.restart.complete("the replica of g1 has stopped");
+
+        awaitState("serving");
+        assertThat(node.stop()).isTrue();
+        run.get(30, TimeUnit.SECONDS);
+        assertThat(second.closed).isTrue();
     }
 
     @Test
@@ -274,6 +293,8 @@ class NodeProcessTest {
     /** Components whose state the test controls. */
     private final class Parts implements NodeAssembly.Running {
         private final CompletableFuture<String> failure = new CompletableFuture<>();
+        private final CompletableFuture<String> restart = new CompletableFuture<>();
+        private volatile Optional<String> storageFault = Optional.empty();
         private volatile boolean serving;
         private volatile boolean withoutMajority;
         private volatile boolean failedSelfTest;
@@ -311,6 +332,16 @@ class NodeProcessTest {
         @Override
         public CompletionStage<String> failure() {
             return failure;
+        }
+
+        @Override
+        public CompletionStage<String> restart() {
+            return restart;
+        }
+
+        @Override
+        public Optional<String> storageFault() {
+            return storageFault;
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.keyring.unseal;
 
 import io.craton.hsm.actors.system.NodeAddress;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.files.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,30 +16,30 @@ import java.util.stream.Collectors;
  * host and actor port of one.
  */
 public record MemberFile(Path dataDirectory) {
+    private static final int MAX_BYTES = 16 << 10;
+
     private Path path() {
         return dataDirectory.resolve("unseal-members");
     }
 
     public void write(List<NodeAddress> members) throws IOException {
-        PrivateFile.replace(
-                path(),
-                members.stream()
+        new CheckedFile(path())
+                .write(members.stream()
                         .map(node -> node.name() + " " + node.host() + " " + node.actorPort() + "\n")
                         .collect(Collectors.joining())
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Empty if the node has never written the file. */
+    /** Empty if the node has never written the file, or it is damaged. */
     public Optional<List<NodeAddress>> read() throws IOException {
-        if (!Files.exists(path())) {
+        Optional<byte[]> content = new CheckedFile(path()).read(MAX_BYTES);
+        if (content.isEmpty()) {
             return Optional.empty();
         }
         List<NodeAddress> members = new ArrayList<>();
-        for (String line : Files.readAllLines(path())) {
+        for (String line :
+                new String(content.get(), StandardCharsets.UTF_8).lines().toList()) {
             String[] fields = line.split(" ", -1);
-            if (!line.matches("\\S+ \\S+ [1-9]\\d{0,4}") || Integer.parseInt(fields[2]) > 65_535) {
-                throw new IOException(path() + " is damaged; delete it, and the node uses cluster.nodes");
-            }
             members.add(new NodeAddress(fields[0], fields[1], Integer.parseInt(fields[2])));
         }
         return Optional.of(members);
