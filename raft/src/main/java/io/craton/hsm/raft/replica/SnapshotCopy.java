@@ -2,14 +2,19 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.storage.Refounding;
+import io.craton.hsm.raft.storage.SnapshotCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /** Copies a new snapshot of one replica, for a backup. */
 record SnapshotCopy(GroupReplica replica) {
-    /** Takes a snapshot now and copies it. Blocks. */
+    /** Takes a snapshot now, copies it and reads the copy. Blocks. */
     Refounding.Position to(Path target, Duration deadline) throws IOException {
+        if (replica.recovering()) {
+            throw new JournalException.Unavailable(
+                    "this node is still copying " + replica.group() + " from the others; ask another node");
+        }
         long end = System.nanoTime() + deadline.toNanos();
         replica.takeSnapshot(deadline);
         // Ratis takes no snapshot of a group with only one entry. A new group gets its second within a second.
@@ -21,7 +26,9 @@ record SnapshotCopy(GroupReplica replica) {
             pause();
             replica.takeSnapshot(deadline);
         }
-        return replica.machine().copyLatestSnapshot(target);
+        Refounding.Position position = replica.machine().copyLatestSnapshot(target);
+        SnapshotCheck.check(target, replica.group());
+        return position;
     }
 
     private void pause() {

@@ -113,8 +113,12 @@ final class CheckpointStorage implements StateMachineStorage {
 
     /** Rescans the directory, for example after Ratis has installed a snapshot. */
     void reload() throws IOException {
-        Optional<Path> newest = checkpoints().stream().findFirst();
-        latest = newest.isEmpty() ? null : read(newest.get());
+        latest = latestIn(Objects.requireNonNull(directory)).orElse(null);
+    }
+
+    static Optional<Checkpoint> latestIn(Path home) throws IOException {
+        List<Path> all = checkpoints(home);
+        return all.isEmpty() ? Optional.empty() : Optional.of(read(all.getFirst()));
     }
 
     Optional<Checkpoint> latest() {

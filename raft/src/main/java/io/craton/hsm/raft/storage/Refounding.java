@@ -80,19 +80,14 @@ public final class Refounding {
      *
      * @param snapshots contains one directory per group, named after the group, with one {@code
      *     checkpoint.<term>_<index>} in it
-     * @throws RaftStartException if a snapshot is missing or does not match its checksums
+     * @throws RaftStartException if a snapshot is missing or damaged
      */
     public static List<Position> fromSnapshots(Path snapshots, RaftSettings next) {
         try {
             Refounding refounding = new Refounding(next);
             List<Position> positions = new ArrayList<>();
             for (GroupId group : groups(next)) {
-                CheckpointStorage found = new CheckpointStorage(Disk.REAL);
-                found.init(snapshots.resolve(group.toString()), refounding.scratch(group));
-                CheckpointStorage.Checkpoint latest = found.latest()
-                        .orElseThrow(
-                                () -> new RaftStartException("there is no snapshot of " + group + " in " + snapshots));
-                CheckpointStorage.verify(latest);
+                CheckpointStorage.Checkpoint latest = SnapshotCheck.checked(snapshots.resolve(group.toString()), group);
                 positions.add(refounding.install(
                         group, latest.directory(), latest.info().getTermIndex()));
             }

@@ -224,8 +224,10 @@ final class TokenBackupResource {
             TokenBackups backups, TokenState state, HsmService hsm, ApiCall<TokenBackupRequest> call) {
         AtomicReference<TokenManifest> written = new AtomicReference<>();
         try (TokenBackupKey key = key(backups, hsm, call.request())) {
-            String digest =
-                    files.create(call.caller().id().toString(), out -> written.set(backups.write(state, key, out)));
+            String digest = files.create(
+                    call.caller().id().toString(),
+                    out -> written.set(backups.write(state, key, out)),
+                    file -> backups.verify(file, key));
             TokenManifest it = Objects.requireNonNull(written.get());
             return RouteResult.of(new TokenBackup(
                     digest,

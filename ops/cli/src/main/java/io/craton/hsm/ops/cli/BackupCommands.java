@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +130,7 @@ final class BackupCommands {
             String name = name(client);
             Path file = out == null ? Path.of(name) : out;
             BackupDownload.requireNew(file);
-            long bytes = BackupDownload.save(client, AdminOperation.BACKUP_DOWNLOAD, name, file);
+            long bytes = BackupDownload.save(client, AdminOperation.BACKUP_DOWNLOAD, name, file, Optional.empty());
             return done(
                     JsonNodeFactory.instance
                             .objectNode()
@@ -143,7 +144,7 @@ final class BackupCommands {
     @Command(
             name = "verify",
             description = {
-                "Let the node read a backup from its destination, decrypt it and check every file in it.",
+                "Let the node read a backup from its destination, decrypt it and read every record in it.",
                 "",
                 "Example: craton-admin backup verify prod-20261121T222501.113Z.backup"
             })

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
@@ -8,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
 
 /** Saves a backup file that the API returns in parts. */
 final class BackupDownload {
@@ -25,10 +29,16 @@ final class BackupDownload {
         }
     }
 
-    /** Writes the file completely or not at all, with mode 0600. Returns its size. */
-    static long save(AdminClient client, AdminOperation operation, String name, Path file) throws CliException {
+    /**
+     * Writes the file completely or not at all, with mode 0600. Returns its size.
+     *
+     * @param sha256 the digest that the file must have, in hexadecimal, if it is known
+     */
+    static long save(AdminClient client, AdminOperation operation, String name, Path file, Optional<String> sha256)
+            throws CliException {
         try {
             PrivateFile.replace(file, out -> {
+                MessageDigest digest = Sha256.newDigest();
                 long offset = 0;
                 JsonNode part;
                 do {
@@ -39,8 +49,14 @@ final class BackupDownload {
                     }
                     byte[] bytes = Base64.getDecoder().decode(part.path("data").asText());
                     out.write(bytes);
+                    digest.update(bytes);
                     offset += bytes.length;
                 } while (!part.path("last").asBoolean(true));
+                if (sha256.isPresent() && !sha256.get().equals(HexFormat.of().formatHex(digest.digest()))) {
+                    throw new IOException(new CliException(
+                            ExitCode.FAILED,
+                            "the backup was damaged on the node's disk; make a new one on another node (--endpoint)"));
+                }
             });
             return Files.size(file);
         } catch (IOException e) {

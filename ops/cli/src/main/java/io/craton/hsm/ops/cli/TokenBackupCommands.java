@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,11 +83,8 @@ final class TokenBackupCommands {
                 progress("Creating the backup...");
                 made = (ObjectNode) client.send(AdminOperation.TOKEN_BACKUP, body, slot);
             }
-            BackupDownload.save(
-                    client,
-                    AdminOperation.TOKEN_BACKUP_DOWNLOAD,
-                    made.path("digest").asText(),
-                    out);
+            String digest = made.path("digest").asText();
+            BackupDownload.save(client, AdminOperation.TOKEN_BACKUP_DOWNLOAD, digest, out, Optional.of(digest));
             saveShares(made.remove("shares"));
             return done(
                     made.put("file", out.toString()),

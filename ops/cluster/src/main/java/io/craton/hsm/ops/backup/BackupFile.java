@@ -5,6 +5,8 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.ops.files.FileDigest;
 import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.raft.storage.DamagedException;
+import io.craton.hsm.raft.storage.SnapshotCheck;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -69,8 +71,8 @@ public final class BackupFile {
     }
 
     /**
-     * Authenticates a backup of any version, and extracts its snapshots into a new directory. If the file still has the
-     * name of a backup, it must be that backup.
+     * Authenticates a backup of any version, extracts its snapshots into a new directory, and reads all their records.
+     * If the file still has the name of a backup, it must be that backup.
      *
      * @throws BackupException if it was created with a different cluster key, or is damaged, truncated or replaced
      */
@@ -88,6 +90,7 @@ public final class BackupFile {
                         name.get().require(manifest);
                     }
                     extract(zip, backup, manifest, directory);
+                    SnapshotCheck.checkAll(directory, manifest.tokenGroups());
                     return manifest;
                 }
             } finally {
@@ -95,6 +98,8 @@ public final class BackupFile {
             }
         } catch (ZipException | EOFException | IllegalArgumentException e) {
             throw new BackupException(backup + " is damaged or is not a backup: " + e.getMessage());
+        } catch (DamagedException e) {
+            throw new BackupException(backup + " cannot be restored; use an older backup: " + e.getMessage());
         } catch (IOException e) {
             throw new BackupException("cannot read or unpack " + backup + ": " + e, e);
         }

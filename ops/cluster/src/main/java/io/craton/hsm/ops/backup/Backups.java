@@ -10,6 +10,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.files.Directories;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.replica.RaftNode;
+import io.craton.hsm.raft.storage.DamagedException;
 import io.craton.hsm.raft.storage.Refounding.Position;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,6 +120,10 @@ public final class Backups {
             return backup;
         } catch (JournalException e) {
             throw new BackupException("backup failed: " + e.getMessage(), e);
+        } catch (DamagedException e) {
+            throw new BackupException(
+                    "no backup was made, because the data of this node is damaged; ask another node: " + e.getMessage(),
+                    e);
         } catch (IOException e) {
             throw BackupException.of("backup failed", e);
         } finally {

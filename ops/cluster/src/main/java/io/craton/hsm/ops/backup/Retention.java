@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Which backups are kept: the newest {@code count}, and all that are younger than {@code age}.
+ * Which backups are kept: the newest {@code count} intact ones, and all that are younger than {@code age}.
  *
  * @param count 0 if only the age matters
  * @param age zero if only the count matters
@@ -25,17 +25,21 @@ public record Retention(int count, Duration age) {
         return periods.compareTo(age) > 0 ? new Retention(count, periods) : this;
     }
 
+    /** How many intact backups are kept whatever their age. */
+    int intactCount() {
+        return Math.max(1, count);
+    }
+
     /**
-     * The backups that have expired. Counting starts at the newest intact backup, which never expires. Newer files are
-     * kept but not counted, so that damaged or forged ones cannot displace others.
+     * The backups that have expired.
      *
-     * @param intact the position of the newest intact backup in the list
+     * @param counted how many of the newest files it takes to have {@link #intactCount} intact backups
      */
-    List<BackupStore.Entry> expired(List<BackupStore.Entry> newestFirst, int intact, Instant now) {
+    List<BackupStore.Entry> expired(List<BackupStore.Entry> newestFirst, int counted, Instant now) {
         return keepsAll()
                 ? List.of()
                 : newestFirst.stream()
-                        .skip((long) intact + Math.max(1, count))
+                        .skip(counted)
                         .filter(entry -> age.isZero() || entry.name().created().isBefore(now.minus(age)))
                         .toList();
     }

@@ -10,12 +10,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lists, reads, verifies and expires the backups of one cluster in a store. Thread-safe; every method blocks. */
 public final class StoredBackups {
-    /** The search for the newest intact backup reads at most this many. */
-    private static final int MAX_TRIED = 5;
+    private static final Logger LOG = LoggerFactory.getLogger(StoredBackups.class);
+
+    /** The search for intact backups ends after this many that cannot be verified. */
+    private static final int MAX_UNVERIFIED = 5;
 
     /** @param intact the newest intact backup; empty if nothing had to be verified */
     public record Expiry(List<Entry> expired, int kept, Optional<BackupName> intact) {}
@@ -25,6 +32,9 @@ public final class StoredBackups {
     private final ClusterKey key;
     private final Path scratch;
     private final ReentrantLock verifying = new ReentrantLock();
+
+    /** The listed backups whose latest verification by this object succeeded. */
+    private final Set<BackupName> verified = ConcurrentHashMap.newKeySet();
 
     /** @param scratch a directory that this object creates and deletes as needed */
     public StoredBackups(BackupStore store, String cluster, ClusterKey key, Path scratch) {
@@ -61,18 +71,21 @@ public final class StoredBackups {
         }
     }
 
-    /** Reads the whole backup from the store, decrypts it, and checks its name and every file in it. */
+    /** Reads the whole backup from the store, decrypts it, and checks its name and every record in it. */
     public Manifest verify(BackupName name) throws BackupException {
         if (!verifying.tryLock()) {
             throw BackupException.of("cannot verify " + name, new IOException("this node is verifying another backup"));
         }
         try {
+            verified.remove(name);
             Directories.delete(scratch);
             try {
                 DirectoryStore.createPrivate(scratch);
                 Path copy = scratch.resolve(name.toString());
                 store.copy(name, copy);
-                return BackupFile.unpack(copy, key, scratch.resolve("unpacked"));
+                Manifest manifest = BackupFile.unpack(copy, key, scratch.resolve("unpacked"));
+                verified.add(name);
+                return manifest;
             } finally {
                 Directories.delete(scratch);
             }
@@ -84,8 +97,8 @@ public final class StoredBackups {
     }
 
     /**
-     * Deletes the expired backups, oldest first, but only after a newer one has been verified. Files that are dated in
-     * the future are kept and not counted, because they would displace every new backup.
+     * Deletes the expired backups, oldest first, but only after the newer ones that replace them have been verified.
+     * Files that are damaged or dated in the future are kept and not counted, so that they displace no good backup.
      */
     public Expiry expire(Retention retention, ClusterTime time, boolean isDryRun) throws BackupException {
         if (!time.isAgreed()) {
@@ -96,11 +109,13 @@ public final class StoredBackups {
         List<Entry> past = all.stream()
                 .filter(entry -> !entry.name().created().isAfter(now))
                 .toList();
-        if (retention.expired(past, 0, now).isEmpty()) {
+        if (retention.expired(past, retention.intactCount(), now).isEmpty()) {
             return new Expiry(List.of(), all.size(), Optional.empty());
         }
-        int intact = newestIntact(past);
-        List<Entry> expired = retention.expired(past, intact, now);
+        List<Entry> intact = newestIntact(past, retention.intactCount());
+        List<Entry> expired = intact.size() < retention.intactCount()
+                ? List.of()
+                : retention.expired(past, past.indexOf(intact.getLast()) + 1, now);
         for (Entry entry : isDryRun ? List.<Entry>of() : expired.reversed()) {
             try {
                 store.delete(entry.name());
@@ -111,20 +126,32 @@ public final class StoredBackups {
         return new Expiry(
                 expired,
                 all.size() - expired.size(),
-                Optional.of(past.get(intact).name()));
+                Optional.of(intact.getFirst().name()));
     }
 
-    private int newestIntact(List<Entry> all) throws BackupException {
+    /** Up to {@code count} backups, and at least one. The first is read now, the others once in the life of this object. */
+    private List<Entry> newestIntact(List<Entry> newestFirst, int count) throws BackupException {
+        verified.retainAll(newestFirst.stream().map(Entry::name).collect(Collectors.toSet()));
+        List<Entry> intact = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        for (int i = 0; i < Math.min(all.size(), MAX_TRIED); i++) {
+        for (Entry entry : newestFirst) {
+            if (intact.size() == count || problems.size() == MAX_UNVERIFIED) {
+                break;
+            }
             try {
-                verify(all.get(i).name());
-                return i;
+                if (intact.isEmpty() || !verified.contains(entry.name())) {
+                    verify(entry.name());
+                }
+                intact.add(entry);
             } catch (BackupException e) {
-                problems.add(all.get(i).name() + ": " + e.getMessage());
+                LOG.warn("the backup {} does not count for the retention: {}", entry.name(), e.getMessage());
+                problems.add(entry.name() + ": " + e.getMessage());
             }
         }
-        throw new BackupException(
-                "nothing was deleted, because none of the newest backups can be verified; " + problems.getFirst());
+        if (intact.isEmpty()) {
+            throw new BackupException(
+                    "nothing was deleted, because none of the newest backups can be verified; " + problems.getFirst());
+        }
+        return intact;
     }
 }

@@ -40,8 +40,14 @@ public final class TokenBackupFiles {
         this.directory = BackupSettings.localDirectory(dataDirectory).resolve("tokens");
     }
 
-    /** Saves a new backup, and returns its digest. */
-    public synchronized String create(String operator, PrivateFile.Content content) throws BackupException {
+    /** Reads a new backup as a restore would. */
+    public interface Check {
+        void read(Path backup) throws BackupException;
+    }
+
+    /** Saves a new backup, and returns its digest. Only a backup that passes the check can be downloaded. */
+    public synchronized String create(String operator, PrivateFile.Content content, Check check)
+            throws BackupException {
         try {
             makeRoom();
             Path draft = directory.resolve("draft");
@@ -51,6 +57,7 @@ public final class TokenBackupFiles {
                 throw tooLarge();
             }
             String digest = FileDigest.sha256(draft);
+            check.read(draft);
             Directories.move(draft, file(operator, digest));
             return digest;
         } catch (IOException e) {

@@ -26,9 +26,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredBackupsTest {
     private static final Instant NOW = Instant.parse("2026-03-20T12:00:00Z");
     private static final ClusterTime TIME = ClusterTime.of(() -> NOW);
-    private static final String FILE = "meta/checkpoint.1_7/000004.sst";
+    private static final String SNAPSHOT = "meta/checkpoint.2_103/";
+    private static final String FILE = SNAPSHOT + "padding";
+    private static final String TABLE = SNAPSHOT + "000017.sst";
 
     private final ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
 
@@ -57,10 +62,40 @@ class StoredBackupsTest {
     }
 
     private BackupName store(String cluster, int daysAgo, int bytes) throws IOException {
+        return store(cluster, daysAgo, Map.of(FILE, "x".repeat(bytes).getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** The files of a real snapshot. */
+    private static Map<String, byte[]> sample() throws IOException {
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        try (ZipInputStream zip =
+                new ZipInputStream(StoredBackupsTest.class.getResourceAsStream("/backups/cluster-1.zip"))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (entry.getName().startsWith(SNAPSHOT) && !entry.getName().endsWith(".md5")) {
+                    files.put(entry.getName(), zip.readAllBytes());
+                }
+            }
+        }
+        return files;
+    }
+
+    /** A backup by a node whose disk had changed a bit before any digest was computed. */
+    private BackupName storeFromBadDisk(int daysAgo) throws IOException {
+        byte[] table = Objects.requireNonNull(sample().get(TABLE));
+        table[table.length / 2] ^= 1;
+        return store("prod", daysAgo, Map.of(TABLE, table));
+    }
+
+    private BackupName store(String cluster, int daysAgo, Map<String, byte[]> changed) throws IOException {
         BackupName name = new BackupName(cluster, NOW.minus(Duration.ofDays(daysAgo)), true);
         Path snapshots = directory.resolve("snapshots");
         Files.createDirectories(snapshots.resolve(FILE).getParent());
-        Files.writeString(snapshots.resolve(FILE), "x".repeat(bytes));
+        Map<String, byte[]> files = sample();
+        files.putAll(changed);
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            MD5FileUtil.computeAndSaveMd5ForFile(Files.write(snapshots.resolve(file.getKey()), file.getValue())
+                    .toFile());
+        }
         Manifest manifest = new Manifest(
                 1, cluster, "n1", "test", name.created().toString(), 0, List.of(), BackupFile.digests(snapshots));
         BackupFile.write(file(name), manifest, snapshots, key, true);
@@ -81,7 +116,7 @@ class StoredBackupsTest {
     void aBackupOfSeveralRecordsVerifiesAndShowsNothing() throws Exception {
         BackupName name = store("prod", 0, BackupStore.MAX_READ_BYTES + 1);
 
-        assertThat(backups.verify(name).files()).containsOnlyKeys(FILE);
+        assertThat(backups.verify(name).files()).containsKey(FILE);
         assertThat(Files.readString(file(name), StandardCharsets.ISO_8859_1))
                 .doesNotContain("manifest", "checkpoint", "prod", "xxxxxxxx");
         assertThat(directory.resolve("scratch")).doesNotExist();
@@ -153,8 +188,9 @@ class StoredBackupsTest {
         return entries;
     }
 
-    private void compress(BackupName name, Map<String, byte[]> entries) throws IOException {
+    private void compress(BackupName name, Map<String, byte[]> entries, int level) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file(name)))) {
+            zip.setLevel(level);
             for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
                 zip.putNextEntry(new ZipEntry(entry.getKey()));
                 zip.write(entry.getValue());
@@ -167,7 +203,7 @@ class StoredBackupsTest {
         BackupName name = store("prod", 0, 10);
         Map<String, byte[]> entries = entries(name);
         entries.put(FILE, new byte[16 << 20]);
-        compress(name, entries);
+        compress(name, entries, Deflater.BEST_SPEED);
         Path unpacked = directory.resolve("unpacked");
 
         assertThatThrownBy(() -> BackupFile.unpack(file(name), key, unpacked)).hasMessageContaining("is damaged");
@@ -180,11 +216,11 @@ class StoredBackupsTest {
         BackupName name = store("prod", 0, 10);
         Map<String, byte[]> entries = entries(name);
         entries.remove(FILE);
-        compress(name, entries);
+        compress(name, entries, Deflater.NO_COMPRESSION);
         assertThatThrownBy(() -> backups.verify(name)).hasMessageContaining("has no file " + FILE);
 
         entries.put("../escaped", new byte[1]);
-        compress(name, entries);
+        compress(name, entries, Deflater.NO_COMPRESSION);
         assertThatThrownBy(() -> backups.verify(name)).hasMessageContaining("that its manifest does not list");
     }
 
@@ -245,6 +281,30 @@ class StoredBackupsTest {
 
         assertThat(expire(1, 1, false)).containsExactly(older);
         assertThat(List.of(file(forged), file(intact), file(foreign), notes)).allMatch(Files::exists);
+    }
+
+    @Test
+    void refusesABackupOfADatabaseThatWasAlreadyDamaged() throws Exception {
+        BackupName flipped = storeFromBadDisk(0);
+        String list = SNAPSHOT + "MANIFEST-000010";
+        byte[] whole = Objects.requireNonNull(sample().get(list));
+        BackupName cut = store("prod", 1, Map.of(list, Arrays.copyOf(whole, whole.length - 60)));
+
+        assertThatThrownBy(() -> backups.verify(flipped)).hasMessageContaining("the snapshot of meta is damaged");
+        assertThatThrownBy(() -> backups.verify(cut)).hasMessageContaining("the snapshot of meta is damaged");
+    }
+
+    @Test
+    void backupsFromABadDiskDisplaceNoGoodOne() throws Exception {
+        storeFromBadDisk(0);
+        store("prod", 1, 10);
+        storeFromBadDisk(2);
+        storeFromBadDisk(3);
+        store("prod", 4, 10);
+        BackupName third = store("prod", 5, 10);
+
+        assertThat(expire(4, 0, false)).isEmpty();
+        assertThat(expire(2, 0, false)).containsExactly(third);
     }
 
     @Test
