@@ -1,4 +1,5 @@
 /* HSS and XMSS^MT: each signature uses one leaf, and nothing else does. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "conformance.h"
@@ -115,6 +116,9 @@ static void test_xmss(CK_SESSION_HANDLE s) {
 
 void test_stateful(void) {
     CK_SESSION_HANDLE s = open_session();
+    /* Only an operator can let these keys sign, and initialising the token has turned it off. */
+    const char *allow = getenv("ALLOW_STATEFUL_SIGNING");
+    HOLDS(allow != NULL && system(allow) == 0);
     test_hss(s);
     test_xmss(s);
     OK(C_CloseSession, s);

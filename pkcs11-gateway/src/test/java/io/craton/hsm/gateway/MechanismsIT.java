@@ -76,6 +76,7 @@ class MechanismsIT {
     @BeforeAll
     void connect() throws IOException, GatewayStartException {
         gateway = RunningGateway.start();
+        gateway.hsm.node.allowStatefulSigning();
         client = gateway.client();
         session = client.get(new Request.OpenSession(0, true), Reply.OpenSession.class)
                 .session();

@@ -268,6 +268,19 @@ public enum AdminOperation {
             "Initialise a token without its SO PIN, which destroys all its objects",
             Trait.APPROVAL,
             Trait.SECRET),
+    TOKEN_STATEFUL_SIGNING_SHOW(
+            "token.show-stateful-signing",
+            GET,
+            "/api/v1/slots/{slot}/stateful-signing",
+            VIEW_STATUS,
+            "Show whether the HSS and XMSS keys of a token may sign"),
+    TOKEN_STATEFUL_SIGNING_SET(
+            "token.set-stateful-signing",
+            PUT,
+            "/api/v1/slots/{slot}/stateful-signing",
+            MANAGE_TOKENS,
+            "Turn signing with the HSS and XMSS keys of a token on or off",
+            Trait.APPROVAL),
     TOKEN_BACKUP(
             "token.backup",
             POST,

@@ -69,6 +69,7 @@ final class FaultIds {
             case PARAMETER_SET_NOT_SUPPORTED -> 56;
             case KEY_EXHAUSTED -> 57;
             case REQUEST_NUMBER_REUSED -> 58;
+            case STATEFUL_SIGNING_OFF -> 59;
         };
     }
 

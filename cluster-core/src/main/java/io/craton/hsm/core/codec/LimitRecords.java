@@ -32,7 +32,7 @@ final class LimitRecords {
     /** Writes nothing if there is nothing to keep, so that older nodes can read the snapshot. */
     static void write(LimitLedger value, TokenStateProto.Builder proto) {
         value.keys().forEach((handle, key) -> proto.addLimitedKeys(write(handle, key)));
-        proto.setLimitsEpoch(value.epoch());
+        proto.setLimitsEpoch(value.epoch()).setStatefulSigning(value.signsStatefully());
     }
 
     /** @param objects the objects of the token */
@@ -44,7 +44,7 @@ final class LimitRecords {
             Check.that(objects.contains(last), "limits of an object that does not exist");
             keys = keys.plus(last, read(key));
         }
-        return new LimitLedger(keys, epoch(proto.getLimitsEpoch()));
+        return new LimitLedger(keys, epoch(proto.getLimitsEpoch()), proto.getStatefulSigning());
     }
 
     static LimitEventProto write(LimitEvent event) {
@@ -53,6 +53,7 @@ final class LimitRecords {
             case LimitEvent.KeyUpdated(ObjectHandle handle, LimitedKey key, boolean revokes) ->
                 (revokes ? proto.setKeyRevoked(write(handle, key)) : proto.setKeyUpdated(write(handle, key))).build();
             case LimitEvent.EpochBegan(long epoch) -> proto.setEpochBegan(epoch).build();
+            case LimitEvent.StatefulSigningSet(boolean isOn) -> proto.setStatefulSigningSet(isOn).build();
         };
     }
 
@@ -64,6 +65,7 @@ final class LimitRecords {
             case KEY_REVOKED ->
                 new LimitEvent.KeyUpdated(handle(proto.getKeyRevoked()), read(proto.getKeyRevoked()), true);
             case EPOCH_BEGAN -> new LimitEvent.EpochBegan(epoch(proto.getEpochBegan()));
+            case STATEFUL_SIGNING_SET -> new LimitEvent.StatefulSigningSet(proto.getStatefulSigningSet());
             case EVENT_NOT_SET -> throw new CorruptRecordException("limit event without a type");
         };
     }

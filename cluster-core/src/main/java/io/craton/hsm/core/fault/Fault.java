@@ -51,6 +51,8 @@ public enum Fault {
     SIGNATURE_INVALID,
     SIGNATURE_LEN_RANGE,
     SLOT_ID_INVALID,
+    /** No operator has allowed the HSS and XMSS keys of the token to sign. */
+    STATEFUL_SIGNING_OFF,
     TEMPLATE_INCOMPLETE,
     TEMPLATE_INCONSISTENT,
     TOKEN_NOT_INITIALIZED,

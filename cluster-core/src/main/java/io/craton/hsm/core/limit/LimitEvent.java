@@ -9,4 +9,7 @@ public sealed interface LimitEvent {
 
     /** The token's group was restored or recovered; see {@link LimitLedger#inEpoch}. */
     record EpochBegan(long epoch) implements LimitEvent {}
+
+    /** An operator has turned signing with stateful keys on or off. */
+    record StatefulSigningSet(boolean isOn) implements LimitEvent {}
 }

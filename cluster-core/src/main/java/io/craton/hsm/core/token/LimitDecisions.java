@@ -43,7 +43,20 @@ public record LimitDecisions(long epoch) {
 
     /** Hands out the next one-time key of a stateful key. A repeated request gets another one. */
     public Decision<TokenEvent> takeIndex(TokenState state, ObjectHandle key) {
-        return updated(state, key, ledger(state).key(key).afterIndex(), false);
+        LimitLedger ledger = ledger(state);
+        return ledger.signsStatefully()
+                ? updated(state, key, ledger.key(key).afterIndex(), false)
+                : Decision.refused(Fault.STATEFUL_SIGNING_OFF);
+    }
+
+    /** Lets the stateful keys of the token sign, or stops them. Initialising the token turns it off. */
+    public Decision<TokenEvent> setStatefulSigning(TokenState state, boolean isOn) {
+        if (state.identity().isEmpty()) {
+            return Decision.refused(Fault.TOKEN_NOT_INITIALIZED);
+        }
+        return ledger(state).signsStatefully() == isOn
+                ? Decision.unchanged()
+                : Decision.accepted(new TokenEvent.LimitsChanged(new LimitEvent.StatefulSigningSet(isOn)), Result.NOTHING);
     }
 
     /** The index that {@link #takeIndex} has handed out. */

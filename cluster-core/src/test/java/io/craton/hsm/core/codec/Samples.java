@@ -127,6 +127,7 @@ final class Samples {
                             OBJECT.handle(),
                             new UseCount(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))),
             new TokenEvent.LimitsChanged(new LimitEvent.EpochBegan(2)),
+            new TokenEvent.LimitsChanged(new LimitEvent.StatefulSigningSet(true)),
             new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(
                     OBJECT.handle(),
                     LimitedKey.UNLIMITED

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import java.util.Optional;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.fault.Fault;
@@ -54,6 +55,21 @@ public final class KeyLimitService {
                         replyTo -> new TokenMessage.ChangeLimits(key, change, replyTo),
                         TokenReply.Answer.class))
                 .map(_ -> Outcome.Unit.UNIT);
+    }
+
+    /**
+     * Whether the stateful keys of a token may sign. Refused: TOKEN_NOT_INITIALIZED.
+     *
+     * @param change turns it on or off first; a signature that has its one-time key by then still completes
+     */
+    public Outcome<Boolean> statefulSigning(SlotId slot, Optional<Boolean> change, long deadlineNanos) {
+        return supported()
+                .flatMap(_ -> tokens.ask(
+                        slot,
+                        deadlineNanos,
+                        replyTo -> new TokenMessage.StatefulSigning(change, replyTo),
+                        TokenReply.StatefulSigningIs.class))
+                .map(TokenReply.StatefulSigningIs::isOn);
     }
 
     private Outcome<Outcome.Unit> supported() {

@@ -356,6 +356,7 @@ final class SessionService {
                     TokenReply.ReservedForAnyKey _,
                     TokenReply.UsesReserved _,
                     TokenReply.IndexTaken _,
+                    TokenReply.StatefulSigningIs _,
                     TokenReply.Limits _,
                     TokenReply.Described _,
                     TokenReply.Statistics _,

@@ -1,5 +1,9 @@
 package io.craton.hsm.actors.edge;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import io.craton.hsm.core.limit.StatefulSigning;
+import java.util.Set;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.token.TokenMessage;
@@ -31,12 +35,18 @@ import java.util.function.BiConsumer;
  * before, so all nodes together never exceed a limit. Thread-safe.
  */
 final class UsageBudget {
+    private static final Logger LOG = LoggerFactory.getLogger(UsageBudget.class);
+    private static final Duration EXPLANATION_INTERVAL = Duration.ofMinutes(1);
+
     private record Counted(SlotId slot, ObjectHandle key, LimitedOperation operation) {}
 
     private final TokenClient tokens;
     private final String holder;
     private final BiConsumer<Duration, Runnable> timer;
     private final AtomicLong sequence = new AtomicLong();
+
+    /** The slots for which a refused stateful signature was logged within {@link #EXPLANATION_INTERVAL}. */
+    private final Set<SlotId> explained = ConcurrentHashMap.newKeySet();
 
     /** Only keys that were used within {@link UsageAllowance#HOLD}, or whose token has not answered yet. */
     private final Map<Counted, UsageAllowance> allowances = new ConcurrentHashMap<>();
@@ -141,12 +151,19 @@ final class UsageBudget {
      * The index of a one-time key that was never handed out before and never will be again. Each index is committed on
      * its own, so no node holds one that it could use twice. Call it without a crypto permit, for every computation.
      *
-     * @return KEY_EXHAUSTED after the last index, and for ever after a restore
+     * @return KEY_EXHAUSTED after the last index, and for ever after a restore; STATEFUL_SIGNING_OFF
      */
     Outcome<Long> takeIndex(Call call, SlotId slot, ObjectHandle key) {
         return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.TakeIndex(key, replyTo))) {
             case TokenReply.IndexTaken(long index) -> Outcome.done(index);
-            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
+            case TokenReply.Refusal(Fault fault) -> {
+                if (fault == Fault.STATEFUL_SIGNING_OFF && explained.add(slot)) {
+                    // An application sees only a return value.
+                    LOG.warn("slot {}: {}", slot.value(), StatefulSigning.OFF);
+                    timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
+                }
+                yield Outcome.refused(fault);
+            }
             case TokenReply other -> throw SessionService.unexpected(other);
         };
     }

@@ -94,6 +94,7 @@ final class LimitHandler {
                                         decided.decision() instanceof Decision.Accepted<TokenEvent> taken
                                                 ? new TokenReply.IndexTaken(LimitDecisions.indexOf(taken))
                                                 : TokenActor.replyOf(decided.decision())));
+            case TokenMessage.StatefulSigning it -> statefulSigning(it);
             case TokenMessage.ReadLimits it ->
                 recalls.await(
                         state,
@@ -108,6 +109,15 @@ final class LimitHandler {
         }
     }
 
+    private void statefulSigning(TokenMessage.StatefulSigning it) {
+        writer.enqueue(
+                now -> decisions.setStatefulSigning(now, it.change().orElse(decisions.ledger(now).signsStatefully())),
+                (now, decided) -> it.replyTo()
+                        .tell(decided.decision() instanceof Decision.Accepted<TokenEvent>
+                                ? new TokenReply.StatefulSigningIs(decisions.ledger(now).signsStatefully())
+                                : TokenActor.replyOf(decided.decision())));
+    }
+
     private boolean dependsOnTheDay(TokenState state, TokenMessage.AboutLimits message) {
         return switch (message) {
             case TokenMessage.ReserveUses it ->
@@ -116,7 +126,7 @@ final class LimitHandler {
             case TokenMessage.ChangeLimits it ->
                 it.change() instanceof LimitChange.SetLimits set
                         && set.usedToday().isPresent();
-            case TokenMessage.TakeIndex _ -> false;
+            case TokenMessage.TakeIndex _, TokenMessage.StatefulSigning _ -> false;
         };
     }
 

@@ -239,6 +239,9 @@ public sealed interface TokenMessage extends ClusterMessage {
     /** An operator changes limits. Answered when no node can use the former limits. */
     record ChangeLimits(ObjectHandle key, LimitChange change, ActorRef<TokenReply> replyTo) implements AboutLimits {}
 
+    /** Reads whether stateful keys may sign, after an operator's change if there is one. */
+    record StatefulSigning(Optional<Boolean> change, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
     /** A read-only request from an operator. */
     sealed interface Administrative extends Question {}
 

@@ -132,6 +132,8 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record IndexTaken(long index) implements TokenReply {}
 
+    record StatefulSigningIs(boolean isOn) implements TokenReply {}
+
     record Limits(LimitStatus status) implements TokenReply {}
 
     /** @param grant identifies the grant when the lease is released */

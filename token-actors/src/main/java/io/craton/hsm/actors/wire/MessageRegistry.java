@@ -316,7 +316,9 @@ public final class MessageRegistry {
             new Entry(634, TokenReply.IndexTaken.class),
             new Entry(635, TokenReply.Limits.class),
             new Entry(636, EdgeMessage.RecallUses.class),
-            new Entry(637, LimitWarnings.class));
+            new Entry(637, LimitWarnings.class),
+            new Entry(650, TokenMessage.StatefulSigning.class),
+            new Entry(651, TokenReply.StatefulSigningIs.class));
 
     private static final List<Entry> ROTATION = List.of(
             new Entry(660, TokenMessage.ChangeRotation.class),

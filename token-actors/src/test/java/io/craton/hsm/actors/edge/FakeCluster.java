@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge;
 
+import java.util.concurrent.TimeUnit;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.HsmNode;
@@ -309,6 +310,11 @@ public final class FakeCluster implements AutoCloseable {
                 throw new IllegalStateException("the nodes of a test have different keys");
             }
         }
+    }
+
+    void setStatefulSigning(SlotId slot, boolean isOn) {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        TestApplication.done(admin("n1").keyLimits().statefulSigning(slot, Optional.of(isOn), deadline));
     }
 
     AdminService admin(String node) {

@@ -218,6 +218,11 @@ public final class InMemoryNode {
         done(admin.evictApplication(slot, officer, call().request(), deadline()));
     }
 
+    /** Lets the HSS and XMSS keys of the demo token sign, until the node is reset. */
+    public void allowStatefulSigning() {
+        done(admin.keyLimits().statefulSigning(DEMO, Optional.of(true), deadline()));
+    }
+
     /** Makes one login attempt on the demo token with a wrong user PIN. */
     public void failUserLogin() {
         SessionHandle session = ask(new HsmRequest.OpenSession(DEMO, true));

@@ -61,6 +61,7 @@ class MechanismUseTest {
     MechanismUseTest(FakeCluster cluster) {
         application = new TestApplication(cluster, "n3");
         session = application.openLoggedIn(cluster.commonSlot());
+        cluster.setStatefulSigning(cluster.commonSlot(), true);
     }
 
     @ParameterizedTest

@@ -44,6 +44,7 @@ final class StatefulSignatureTest {
         this.cluster = cluster;
         application = new TestApplication(cluster, "n2");
         session = application.openLoggedIn(cluster.commonSlot());
+        cluster.setStatefulSigning(cluster.commonSlot(), true);
     }
 
     private <R> Outcome<R> ask(HsmRequest<R> request) {
@@ -102,6 +103,16 @@ final class StatefulSignatureTest {
         assertThat(leaves).isSorted().doesNotHaveDuplicates().hasSizeBetween(LEAVES * 3 / 4, LEAVES);
         assertRemaining(pair, 0);
         assertRefused(sign(pair), Fault.KEY_EXHAUSTED);
+    }
+
+    @Test
+    void usesNoLeafOnAnyLeaderWhileSigningIsOff() {
+        KeyPairHandles pair = pair();
+        cluster.setStatefulSigning(cluster.commonSlot(), false);
+        changeLeader();
+
+        assertRefused(sign(pair), Fault.STATEFUL_SIGNING_OFF);
+        assertRemaining(pair, LEAVES);
     }
 
     @Test

@@ -227,6 +227,7 @@ class TravellingMessagesTest {
                 new TokenMessage.ReserveUses(
                         new BlockRequest(OBJECT, LimitedOperation.SIGN, "n2/0011", 3, 4, 5), replyTo),
                 new TokenMessage.TakeIndex(OBJECT, replyTo),
+                new TokenMessage.StatefulSigning(Optional.of(true), replyTo),
                 new TokenMessage.ReadLimits(OBJECT, replyTo),
                 new TokenMessage.ChangeLimits(
                         OBJECT, new LimitChange.RemoveLimits(LimitedOperation.WRAP, true, false), replyTo),
@@ -322,6 +323,7 @@ class TravellingMessagesTest {
                 new TokenReply.Reserved(1 << 20),
                 new TokenReply.UsesReserved(0, 7, Optional.of(Fault.KEY_EXHAUSTED)),
                 new TokenReply.IndexTaken(3),
+                new TokenReply.StatefulSigningIs(true),
                 new TokenReply.Limits(LimitedKey.UNLIMITED
                         .with(KeyLimits.parse("sign=5/day,one-time-keys=32").orElseThrow())
                         .status(9)),

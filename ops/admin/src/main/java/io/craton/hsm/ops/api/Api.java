@@ -90,6 +90,7 @@ public final class Api {
                         new ObjectResource(node, sessions).routes(),
                         new KeyResource(node, sessions).routes(),
                         new KeyLimitResource(node, sessions).routes(),
+                        new StatefulSigningResource(node).routes(),
                         new KeyDetailResource(
                                         node,
                                         sessions,

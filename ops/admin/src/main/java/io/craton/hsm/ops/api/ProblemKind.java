@@ -93,6 +93,7 @@ public enum ProblemKind {
                     SESSION_READ_ONLY,
                     SESSION_READ_ONLY_EXISTS,
                     SESSION_READ_WRITE_SO_EXISTS,
+                    STATEFUL_SIGNING_OFF,
                     TOKEN_NOT_INITIALIZED,
                     USER_ALREADY_LOGGED_IN,
                     USER_ANOTHER_ALREADY_LOGGED_IN,

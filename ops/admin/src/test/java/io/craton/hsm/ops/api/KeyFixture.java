@@ -96,6 +96,7 @@ public final class KeyFixture implements AutoCloseable {
                         new KeyExportResource(fixture, fixture.sessions).routes(),
                         new MigrationResource(fixture, fixture.sessions).routes(),
                         new KeyLimitResource(fixture, fixture.sessions).routes(),
+                        new StatefulSigningResource(fixture).routes(),
                         new KeyCertificateResource(fixture, fixture.sessions).routes(),
                         new AttestationKeyResource(fixture).routes(),
                         new StatementResource(fixture, fixture.sessions).routes(),
@@ -120,6 +121,10 @@ public final class KeyFixture implements AutoCloseable {
                 Map.of("slot", Integer.toString(slot)),
                 Map.of(),
                 json(fields));
+    }
+
+    void allowStatefulSigning() {
+        done(asSecurityOfficer(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, Map.of("enabled", true, "acceptRisk", true)));
     }
 
     String labelled(String label) {

@@ -282,6 +282,7 @@ class RotationTest {
 
     @Test
     void givesTheSuccessorOfAStatefulKeyItsOwnOneTimeKeys() {
+        keys.allowStatefulSigning();
         Attributes common = Attributes.builder()
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.LABEL, text("firmware"))

@@ -37,6 +37,7 @@ class StatefulKeyResourcesTest {
     @Test
     void showsTheParametersAndSignsARequestThatTheJdkVerifies()
             throws GeneralSecurityException, Der.MalformedException {
+        keys.allowStatefulSigning();
         JsonNode shown = keys.show(key);
         JsonNode request = done(keys.call(AdminOperation.KEY_CSR, key, Map.of("subject", "CN=boot")));
         Der.Reader fields = new Der.Reader(content(request.elements().next().asText())).enter(Der.SEQUENCE);
@@ -52,6 +53,21 @@ class StatefulKeyResourcesTest {
         assertThat(verifier.verify(Arrays.copyOfRange(bits, 1, bits.length))).isTrue();
         assertThat(shown.at("/key/algorithm").asText()).isEqualTo("HSS H5/W2+H5/W1");
         assertThat(shown.path("protection").toString()).contains("can sign 1,024 times");
+    }
+
+    @Test
+    void signsOnlyAfterAnOperatorHasAcceptedTheRisk() {
+        Map<String, String> subject = Map.of("subject", "CN=boot");
+        assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_CSR, key, subject)))
+                .contains("craton-admin token stateful-signing on");
+        assertThat(KeyFixture.refusal(keys.asSecurityOfficer(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, Map.of("enabled", true))))
+                .contains("can forge", "acceptRisk");
+        assertThat(done(keys.call(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, "", Map.of())).path("enabled").asBoolean(true))
+                .isFalse();
+
+        keys.allowStatefulSigning();
+
+        done(keys.call(AdminOperation.KEY_CSR, key, subject));
     }
 
     @Test

@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
             TokenCommands.Init.class,
             TokenCommands.ForceInit.class,
             TokenCommands.Unlock.class,
+            StatefulSigningCommand.class,
             TokenBackupCommands.Backup.class,
             TokenBackupCommands.Restore.class,
             TokenCommands.Delete.class

@@ -111,6 +111,7 @@ final class ChaosCluster implements AutoCloseable {
         all().forEach(this::startNode);
         awaitServing();
         clients.prepare();
+        administer(1, 1, "security-officer", List.of("token", "stateful-signing", "on", "--yes", "--token", ChaosClients.Token.SHARED.name()));
     }
 
     private String lastLogLines() {
@@ -318,7 +319,14 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     private void administer(int from, int asked, String... command) {
-        Path operator = home.resolve("operators/cluster-admin");
+        List<String> words = new ArrayList<>(List.of("node"));
+        words.addAll(List.of(command));
+        words.add("--no-wait");
+        administer(from, asked, "cluster-admin", words);
+    }
+
+    private void administer(int from, int asked, String role, List<String> command) {
+        Path operator = home.resolve("operators/" + role);
         List<String> words = new ArrayList<>(List.of(
                 Repository.resolve("bin/craton-admin").toString(),
                 "--endpoint",
@@ -328,10 +336,8 @@ final class ChaosCluster implements AutoCloseable {
                 "--certificate",
                 operator + ".pem",
                 "--private-key",
-                operator + ".key",
-                "node"));
-        words.addAll(List.of(command));
-        words.add("--no-wait");
+                operator + ".key"));
+        words.addAll(command);
         Shell.run(network.command(from, words.toArray(String[]::new)).toArray(String[]::new));
     }
 

@@ -22,16 +22,20 @@ class ConformanceIT {
     void everyFunctionAnswersAsTheStandardSpecifies() {
         TestCluster cluster = TestCluster.shared();
         Path program = cluster.compile("conformance");
+        int slot = cluster.takeSlot();
 
         String said = cluster.run(
                 Map.of(
                         "CRATON_HSM_CONFIG",
-                        cluster.home().resolve("client.conf").toString()),
+                        cluster.home().resolve("client.conf").toString(),
+                        "ALLOW_STATEFUL_SIGNING",
+                        "cd '%s' && eval \"$(CRATON_HOME='%s' bin/craton env)\" && bin/craton-admin token stateful-signing on --yes --slot %d"
+                                .formatted(Repository.resolve("."), cluster.home(), slot)),
                 DEADLINE,
                 program.toString(),
                 cluster.module().toString(),
                 SCHEMA.toString(),
-                String.valueOf(cluster.takeSlot()));
+                String.valueOf(slot));
 
         LOG.info("{}", said);
         assertThat(said).contains(" 0 failures");
