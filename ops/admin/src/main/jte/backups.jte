@@ -19,6 +19,17 @@
       @template.ui.check(label = "Only count them, and delete nothing", name = "dryRun")
     `)
   @endif
+  @if(frame.may(AdminOperation.BACKUP_SCHEDULE_SET))
+    @template.ui.dialog(frame = frame, label = "Change the schedule", action = "/backups/schedule", cli = "craton-admin backup schedule --interval-seconds 3600 --keep-count 24", content = @`
+      <div class="fields">
+        @template.ui.field(label = "Seconds between backups (0 for none)", name = "intervalSeconds", type = "number", value = schedule.path("intervalSeconds").asText(), required = true)
+        @template.ui.field(label = "Offset in seconds", name = "offsetSeconds", type = "number", value = schedule.path("offsetSeconds").asText(), required = true)
+        @template.ui.field(label = "Newest backups kept", name = "keepCount", type = "number", value = String.valueOf(keepCount), required = true)
+        @template.ui.field(label = "Days kept", name = "keepDays", type = "number", value = String.valueOf(keepDays), required = true)
+      </div>
+      <p>Backups that neither value keeps are deleted after each scheduled backup. If both are 0, none is deleted.</p>
+    `)
+  @endif
   @if(frame.may(AdminOperation.BACKUP_CREATE))
     @template.ui.dialog(frame = frame, label = "Create a backup", style = "primary", action = "/backups/create", cli = "craton-admin backup create", content = @`
       <p>Node ${frame.node()} writes an encrypted backup of the cluster to its destination.</p>
@@ -37,7 +48,7 @@
     <p class="loss">The last scheduled backup had a problem. ${schedule.path("problem").asText()}.</p>
   @endif
   @if(report.path("backups").isEmpty())
-    @template.ui.empty(title = "No backups", text = "To make them regularly, set backup.interval-seconds in the configuration of every node.")
+    @template.ui.empty(title = "No backups", text = "To make them regularly, set a schedule.")
   @else
     <table class="stack" aria-label="Backups">
       <thead><tr><th scope="col">Created</th><th scope="col">Age</th><th scope="col" class="wide-only">Name</th><th scope="col" class="num">Bytes</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>

@@ -203,6 +203,13 @@ public enum AdminOperation {
             "Decrypt a backup and check its contents"),
     BACKUP_EXPIRE(
             "backup.expire", POST, "/api/v1/backups/expire", EXPIRE_BACKUPS, "Delete old backups", Trait.APPROVAL),
+    BACKUP_SCHEDULE_SET(
+            "backup.set-schedule",
+            PUT,
+            "/api/v1/backups/schedule",
+            EXPIRE_BACKUPS,
+            "Change when backups are made and how long they are kept",
+            Trait.APPROVAL),
     CONFIGURATION_SHOW(
             "configuration.show", GET, "/api/v1/configuration", VIEW_STATUS, "Show the configuration of this node"),
     DIAGNOSTICS_COLLECT(

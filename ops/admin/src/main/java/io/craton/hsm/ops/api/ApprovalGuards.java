@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.api;
 
+import static io.craton.hsm.core.admin.AdminOperation.BACKUP_EXPIRE;
+import static io.craton.hsm.core.admin.AdminOperation.BACKUP_CREATE;
+import static io.craton.hsm.core.admin.AdminOperation.BACKUP_SCHEDULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_GRANT;
@@ -129,6 +132,7 @@ final class ApprovalGuards {
             // edit it.
             like(TOKEN_RESTORE, TOKEN_CREATE, TOKEN_INIT, KEY_GENERATE, KEY_IMPORT, TRANSFER_TRUST, KEY_ACTIVATE),
             like(TOKEN_RESTORE, KEY_LIMIT_SET, KEY_LIMIT_REMOVE, KEY_ROTATION_SET, KEY_ROTATION_REMOVE),
+            like(BACKUP_SCHEDULE_SET, BACKUP_CREATE, BACKUP_EXPIRE),
             like(PIN_RESET, PIN_UNLOCK),
             like(APPLICATION_EVICT, SESSION_CLOSE),
             like(SESSION_CLOSE, APPLICATION_EVICT),

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.ops.backup.BackupSchedule;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Route.Nothing;
@@ -20,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates cluster backups, and lists, downloads, verifies and expires those in this node's destination. */
+/** Creates and schedules cluster backups, and lists, downloads, verifies and expires those in this node's destination. */
 final class BackupResource {
     /** The most backups in one response. */
     private static final int MAX_SHOWN = 1_000;
@@ -48,10 +50,36 @@ final class BackupResource {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Schedule(
             long intervalSeconds,
+            long offsetSeconds,
             int keepCount,
             long keepDays,
             @Nullable String next,
-            @Nullable String problem) {}
+            @Nullable String problem,
+            String words) {}
+
+    /**
+     * Whatever is absent stays as it is.
+     *
+     * @param intervalSeconds 0 to make no scheduled backups
+     * @param offsetSeconds shifts the periods from multiples of the interval, in UTC
+     * @param keepCount the newest intact backups that never expire
+     * @param keepDays the age below which backups never expire; if both are 0, none expires
+     */
+    record ScheduleRequest(
+            @Nullable Integer intervalSeconds,
+            @Nullable Integer offsetSeconds,
+            @Nullable Integer keepCount,
+            @Nullable Integer keepDays) implements Route.OnRecord {
+        /** @throws IllegalArgumentException if a value is out of range */
+        BackupSchedule appliedTo(BackupSchedule now) {
+            return new BackupSchedule(
+                    true,
+                    Objects.requireNonNullElse(intervalSeconds, now.intervalSeconds()),
+                    Objects.requireNonNullElse(offsetSeconds, now.offsetSeconds()),
+                    Objects.requireNonNullElse(keepCount, now.keepCount()),
+                    Objects.requireNonNullElse(keepDays, now.keepDays()));
+        }
+    }
 
     /** @param backups the newest of {@code total} backups, the newest first */
     record BackupList(String node, String destination, Schedule schedule, int total, List<StoredBackup> backups) {}
@@ -59,7 +87,7 @@ final class BackupResource {
     /** @param node the node that created the backup */
     record Verified(String name, String node, String version, String created, List<Group> groups, String words) {}
 
-    /** Without {@code keepCount} and {@code keepDays}, the node's configuration applies. */
+    /** Without {@code keepCount} and {@code keepDays}, those of the schedule apply. */
     record ExpireRequest(
             @Nullable Integer keepCount,
             @Nullable Integer keepDays,
@@ -69,7 +97,7 @@ final class BackupResource {
     record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words) {}
 
     private interface Work<R> {
-        RouteResult<R> with(BackupScheduler service) throws BackupException;
+        RouteResult<R> with(BackupScheduler service) throws BackupException, UnavailableException;
     }
 
     private final NodeAccess access;
@@ -87,7 +115,42 @@ final class BackupResource {
                 new Route<>(AdminOperation.BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download),
                 new Route<>(AdminOperation.BACKUP_VERIFY, Nothing.class, Verified.class, this::verify),
                 new Route<>(AdminOperation.BACKUP_EXPIRE, ExpireRequest.class, Expired.class, this::expire)
-                        .describedBy(this::describeExpiry));
+                        .describedBy(this::describeExpiry),
+                new Route<>(
+                                AdminOperation.BACKUP_SCHEDULE_SET,
+                                ScheduleRequest.class,
+                                Schedule.class,
+                                call -> checked(call.request()).then(request -> run(service -> RouteResult.of(view(service, service.change(request::appliedTo))))))
+                        .describedBy(call -> checked(call.request()).then(this::describeSchedule)));
+    }
+
+    private static RouteResult<ScheduleRequest> checked(ScheduleRequest request) {
+        try {
+            var _ = request.appliedTo(BackupSchedule.NONE);
+            return RouteResult.of(request);
+        } catch (IllegalArgumentException e) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private RouteResult<ChangeSummary> describeSchedule(ScheduleRequest request) {
+        return run(service -> {
+            BackupSchedule now = service.schedule();
+            return RouteResult.of(ChangeSummary.of("Change the backup schedule from (" + now.words() + ") to ("
+                    + request.appliedTo(now).words() + ")"));
+        });
+    }
+
+    private static Schedule view(BackupScheduler service, BackupSchedule schedule) {
+        String problem = service.latest().problem();
+        return new Schedule(
+                schedule.intervalSeconds(),
+                schedule.offsetSeconds(),
+                schedule.keepCount(),
+                schedule.keepDays(),
+                service.next().map(Instant::toString).orElse(null),
+                problem.isEmpty() ? null : problem,
+                "Schedule: " + schedule.words() + ".");
     }
 
     private RouteResult<Backup> create(ApiCall<BackupRequest> call) {
@@ -108,15 +171,9 @@ final class BackupResource {
 
     private RouteResult<BackupList> list(BackupScheduler service) throws BackupException {
         StoredBackups stored = service.backups().stored();
-        BackupSettings settings = service.settings();
-        String problem = service.latest().problem();
         List<BackupStore.Entry> all = stored.list();
-        Schedule schedule = new Schedule(
-                settings.interval().toSeconds(),
-                settings.keepCount(),
-                settings.keepAge().toDays(),
-                service.next().map(Instant::toString).orElse(null),
-                problem.isEmpty() ? null : problem);
+        // The list is needed most when there is no majority.
+        Schedule schedule = view(service, service.knownSchedule());
         return RouteResult.of(
                 new BackupList(access.self().node(), stored.location(), schedule, all.size(), shown(all)));
     }
@@ -166,14 +223,13 @@ final class BackupResource {
             int count = Objects.requireNonNullElse(request.keepCount(), 0);
             int days = Objects.requireNonNullElse(request.keepDays(), 0);
             Retention retention = request.keepCount() == null && request.keepDays() == null
-                    ? new Retention(
-                            service.settings().keepCount(), service.settings().keepAge())
+                    ? service.schedule().retention()
                     : new Retention(count, Duration.ofDays(days));
             return retention.keepsAll() || Math.min(count, days) < 0 || Math.max(count, days) > BackupSettings.MAX_KEEP
                     ? RouteResult.refused(
                             ProblemKind.MALFORMED_REQUEST,
                             "Specify how many backups or days to keep (1 to " + BackupSettings.MAX_KEEP
-                                    + "), or set backup.keep-count or backup.keep-days on the node.")
+                                    + "), or set them with 'craton-admin backup schedule'.")
                     : RouteResult.of(retention);
         });
     }
@@ -212,6 +268,8 @@ final class BackupResource {
             return service.isEmpty() ? ServingNode.unavailable() : work.with(service.get());
         } catch (BackupException e) {
             return refused(e);
+        } catch (UnavailableException e) {
+            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
         }
     }
 

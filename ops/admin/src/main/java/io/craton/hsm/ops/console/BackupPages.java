@@ -27,6 +27,9 @@ final class BackupPages implements Area {
         List<String> fields = List.of("keepCount", "keepDays", "dryRun");
         routes.change(Change.of(PATH + "/expire", AdminOperation.BACKUP_EXPIRE, PATH, "")
                 .with(fields, fields));
+        List<String> schedule = List.of("intervalSeconds", "offsetSeconds", "keepCount", "keepDays");
+        routes.change(Change.of(PATH + "/schedule", AdminOperation.BACKUP_SCHEDULE_SET, PATH, "")
+                .with(schedule, schedule));
     }
 
     private Page list(SignedInRequest request, PageRequest parameters) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.cli;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -17,9 +19,10 @@ import picocli.CommandLine.Parameters;
 /** The {@code backup} commands. */
 @Command(
         name = "backup",
-        description = "Create, list, download, verify and expire backups.",
+        description = "Create, schedule, list, download, verify and expire backups.",
         subcommands = {
             BackupCommands.Create.class,
+            BackupCommands.Schedule.class,
             BackupCommands.ListAll.class,
             BackupCommands.Download.class,
             BackupCommands.Verify.class,
@@ -50,6 +53,44 @@ final class BackupCommands {
                         "Created " + made.path("file").asText() + " on "
                                 + made.path("node").asText() + " ("
                                 + made.path("bytes").asLong() + " bytes).");
+            }
+        }
+    }
+
+    @Command(
+            name = "schedule",
+            description = {
+                "Change when the cluster makes backups and how long it keeps them. Values that you leave out stay as"
+                        + " they are. Without options, show the schedule.",
+                "",
+                "Example: craton-admin backup schedule --interval-seconds 3600 --keep-count 24 --keep-days 14"
+            })
+    static final class Schedule extends AdminCommand {
+        @Option(names = "--interval-seconds", paramLabel = "N", description = "Time between backups; 0 for none.")
+        private @Nullable Integer intervalSeconds;
+
+        @Option(names = "--offset-seconds", paramLabel = "N", description = "Shift the backups from multiples of the interval, in UTC.")
+        private @Nullable Integer offsetSeconds;
+
+        @Option(names = "--keep-count", paramLabel = "N", description = "Keep the newest N intact backups.")
+        private @Nullable Integer keepCount;
+
+        @Option(names = "--keep-days", paramLabel = "DAYS", description = "Keep all backups of this many days. If both are 0, none is deleted.")
+        private @Nullable Integer keepDays;
+
+        @Override
+        public Integer call() throws CliException {
+            Map<String, Integer> given = new LinkedHashMap<>();
+            Optional.ofNullable(intervalSeconds).ifPresent(it -> given.put("intervalSeconds", it));
+            Optional.ofNullable(offsetSeconds).ifPresent(it -> given.put("offsetSeconds", it));
+            Optional.ofNullable(keepCount).ifPresent(it -> given.put("keepCount", it));
+            Optional.ofNullable(keepDays).ifPresent(it -> given.put("keepDays", it));
+            try (RequestBody body = new RequestBody()) {
+                given.forEach((name, value) -> body.put(name, value));
+                JsonNode schedule = given.isEmpty()
+                        ? client().patient().call(AdminOperation.BACKUP_LIST).path("schedule")
+                        : client().send(AdminOperation.BACKUP_SCHEDULE_SET, body);
+                return done(schedule, schedule.path("words").asText());
             }
         }
     }
@@ -161,8 +202,8 @@ final class BackupCommands {
     @Command(
             name = "expire",
             description = {
-                "Delete the backups that neither --keep-count nor --keep-days keeps. Without both, the node's"
-                        + " configuration applies. The newest intact backup and other files are never deleted.",
+                "Delete the backups that neither --keep-count nor --keep-days keeps. Without both, those of"
+                        + " 'backup schedule' apply. The newest intact backup and other files are never deleted.",
                 "",
                 "Example: craton-admin backup expire --keep-count 10 --keep-days 30 --dry-run"
             })

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.backup;
 
+import java.util.function.UnaryOperator;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -21,8 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes one backup in each period, on the node that leads the group {@code meta}, and then expires old ones. The other
- * nodes only follow the state, for alerts and metrics. Between backups it writes nothing. Without a schedule it has no
- * thread. Thread-safe.
+ * nodes only follow the state, for alerts and metrics. Between backups it writes nothing. Thread-safe.
  */
 public final class BackupScheduler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
@@ -30,20 +30,24 @@ public final class BackupScheduler implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final String self;
-    private final BackupSettings settings;
+    private final BackupSchedule file;
     private final Backups backups;
-    private final Supplier<Optional<AgreedState<BackupRuns, Changed>>> state;
+    private final Supplier<Optional<States>> state;
     private final BooleanSupplier leads;
     private final ClusterTime clock;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-backups").factory());
 
     private volatile BackupRuns known = BackupRuns.NONE;
+    private volatile BackupSchedule agreed = BackupSchedule.NONE;
 
     /** The end of this node's attempt, until the cluster has recorded it. Used only by the worker. */
     private @Nullable Ended ended;
 
     private record Ended(BackupRuns started, BackupRuns result) {}
+
+    /** The replicated states that the scheduler follows. */
+    public record States(AgreedState<BackupSchedule, BackupSchedule.Changed> schedule, AgreedState<BackupRuns, Changed> runs) {}
 
     /**
      * @param state empty while this node rejoins the cluster, and until the cluster level enables it
@@ -53,11 +57,11 @@ public final class BackupScheduler implements AutoCloseable {
             String self,
             BackupSettings settings,
             Backups backups,
-            Supplier<Optional<AgreedState<BackupRuns, Changed>>> state,
+            Supplier<Optional<States>> state,
             BooleanSupplier leads,
             ClusterTime clock) {
         this.self = self;
-        this.settings = settings;
+        this.file = BackupSchedule.of(settings);
         this.backups = backups;
         this.state = state;
         this.leads = leads;
@@ -65,44 +69,67 @@ public final class BackupScheduler implements AutoCloseable {
     }
 
     public void start() {
-        if (!settings.interval().isZero()) {
-            long millis = POLL_INTERVAL.toMillis();
-            var _ = worker.scheduleWithFixedDelay(this::poll, millis, millis, TimeUnit.MILLISECONDS);
-        }
+        long millis = POLL_INTERVAL.toMillis();
+        var _ = worker.scheduleWithFixedDelay(this::poll, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     public Backups backups() {
         return backups;
     }
 
-    public BackupSettings settings() {
-        return settings;
+    /** The schedule that this node knows of, which may be a few seconds old. Does not block. */
+    public BackupSchedule knownSchedule() {
+        return agreed.or(file);
+    }
+
+    /** The schedule with every change that was acknowledged before. */
+    public BackupSchedule schedule() throws UnavailableException {
+        Optional<States> states = state.get();
+        return states.isEmpty() ? knownSchedule() : adopt(states.get().schedule().read(TIMEOUT));
+    }
+
+    /**
+     * Changes the schedule of the cluster, and returns the new one. Every node follows it within a few seconds.
+     *
+     * @param edit a pure function; may throw to refuse the change
+     */
+    public BackupSchedule change(UnaryOperator<BackupSchedule> edit) throws UnavailableException {
+        States states = state.get()
+                .orElseThrow(() -> new UnavailableException("this node is starting, or the cluster needs 'craton-admin cluster upgrade'"));
+        return adopt(states.schedule().change(TIMEOUT, current -> {
+            BackupSchedule next = edit.apply(current.or(file)).stored();
+            return new Change<>(next.equals(current) ? List.of() : List.of(new BackupSchedule.Changed(next)), next);
+        }));
+    }
+
+    private BackupSchedule adopt(BackupSchedule read) {
+        if (!read.equals(agreed) && read.isStored() && !file.equals(BackupSchedule.NONE) && !read.equals(file.stored())) {
+            LOG.warn(
+                    "the backup schedule in the configuration file is ignored, because the cluster has its own ({}); change it with 'craton-admin backup schedule'",
+                    read.words());
+        }
+        agreed = read;
+        return read.or(file);
     }
 
     /** The latest attempt that this node knows of; {@link BackupRuns#NONE} without a schedule. Does not block. */
     public BackupRuns latest() {
-        return known;
+        return knownSchedule().isOn() ? known : BackupRuns.NONE;
     }
 
     /** The start of the next period; empty without a schedule, or until the cluster level enables it. */
     public Optional<Instant> next() {
-        return settings.interval().isZero() || state.get().isEmpty()
+        BackupSchedule schedule = knownSchedule();
+        return !schedule.isOn() || state.get().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Instant.ofEpochMilli(period(clock.millis())).plus(settings.interval()));
-    }
-
-    private long period(long nowMillis) {
-        return nowMillis
-                - Math.floorMod(
-                        nowMillis - settings.offset().toMillis(),
-                        settings.interval().toMillis());
+                : Optional.of(Instant.ofEpochMilli(schedule.periodMillis(clock.millis())).plus(schedule.interval()));
     }
 
     private void poll() {
         try {
-            Optional<AgreedState<BackupRuns, Changed>> available = state.get();
+            Optional<States> available = state.get();
             if (available.isPresent()) {
-                step(available.get());
+                step(available.get().runs(), follow(available.get()));
             }
         } catch (UnavailableException e) {
             LOG.debug("cannot read or change the backup schedule: {}", e.getMessage());
@@ -112,16 +139,25 @@ public final class BackupScheduler implements AutoCloseable {
         }
     }
 
-    private void step(AgreedState<BackupRuns, Changed> runs) throws UnavailableException {
+    /** Imports the schedule of this node's file if the cluster has none. */
+    private BackupSchedule follow(States states) throws UnavailableException {
+        BackupSchedule schedule = adopt(states.schedule().follow(TIMEOUT));
+        return schedule.isStored() || schedule.equals(BackupSchedule.NONE) ? schedule : change(UnaryOperator.identity());
+    }
+
+    private void step(AgreedState<BackupRuns, Changed> runs, BackupSchedule schedule) throws UnavailableException {
         report(runs);
+        if (!schedule.isOn()) {
+            return;
+        }
         known = runs.follow(TIMEOUT);
         long now = clock.millis();
         Optional<String> keys = backups.settledKeys();
-        if (!leads.getAsBoolean() || claim(known, keys, now).isEmpty()) {
+        if (!leads.getAsBoolean() || claim(schedule, known, keys, now).isEmpty()) {
             return;
         }
         Optional<BackupRuns> claimed = runs.change(TIMEOUT, current -> {
-            Optional<BackupRuns> next = claim(current, keys, now);
+            Optional<BackupRuns> next = claim(schedule, current, keys, now);
             return new Change<>(next.map(Changed::new).stream().toList(), next);
         });
         if (claimed.isPresent()) {
@@ -131,10 +167,11 @@ public final class BackupScheduler implements AutoCloseable {
         }
     }
 
-    private Optional<BackupRuns> claim(BackupRuns current, Optional<String> settledKeys, long now) {
+    private Optional<BackupRuns> claim(BackupSchedule schedule, BackupRuns current, Optional<String> settledKeys, long now) {
         String keys = settledKeys.orElse(current.keys());
-        return current.isDue(self, keys, period(now), settings.interval(), now)
-                ? Optional.of(current.started(self, keys, period(now), now))
+        long period = schedule.periodMillis(now);
+        return current.isDue(self, keys, period, schedule.interval(), now)
+                ? Optional.of(current.started(self, keys, period, now))
                 : Optional.empty();
     }
 
@@ -159,15 +196,16 @@ public final class BackupScheduler implements AutoCloseable {
             return started.failed(clock.millis(), "Node " + self + ": " + e.getMessage());
         }
         try {
-            Retention retention =
-                    new Retention(settings.keepCount(), settings.keepAge()).scheduledEvery(settings.interval());
-            if (!retention.keepsAll() && clock.isAgreed()) {
+            // The backup may have taken long, and an operator may have decided to keep more.
+            BackupSchedule schedule = schedule();
+            Retention retention = schedule.retention().scheduledEvery(schedule.interval());
+            if (schedule.isOn() && !retention.keepsAll() && clock.isAgreed()) {
                 backups.expire(retention, false)
                         .expired()
                         .forEach(entry -> LOG.info("deleted the expired backup {}", entry.name()));
             }
             return started.done(clock.millis(), "");
-        } catch (BackupException | RuntimeException e) {
+        } catch (BackupException | UnavailableException | RuntimeException e) {
             LOG.warn("cannot expire old backups: {}", e.getMessage());
             return started.done(
                     clock.millis(),

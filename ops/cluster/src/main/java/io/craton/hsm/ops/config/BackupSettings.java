@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The {@code backup} section: when cluster backups are made, where they are stored and how long they are kept.
+ * The {@code backup} section: where cluster backups are stored, and the schedule and retention that a cluster starts with.
  *
  * @param interval zero if no backups are scheduled
  * @param offset by which the periods are shifted from multiples of {@code interval} since the epoch
@@ -25,8 +25,8 @@ public record BackupSettings(
         boolean allowsTokenBackups) {
     public static final int MAX_KEEP = 10_000;
 
-    private static final int MIN_INTERVAL_SECONDS = 10;
-    private static final int MAX_INTERVAL_SECONDS = 31 * 24 * 3_600;
+    public static final int MIN_INTERVAL_SECONDS = 10;
+    public static final int MAX_INTERVAL_SECONDS = 31 * 24 * 3_600;
 
     /**
      * @param prefix empty, or ends with a slash

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
@@ -52,6 +53,7 @@ final class ClusterStates {
             HeapExchange.KIND,
             SharedAlerts.KIND,
             BackupRuns.KIND,
+            BackupSchedule.KIND,
             AuditTreeUpdater.KIND,
             ApplicationService.KIND,
             AgreedApprovals.KIND);
@@ -79,6 +81,7 @@ final class ClusterStates {
                 AgreedSettings.journal(agreed, clusterKey),
                 OperatorCertificateService.journal(agreed),
                 BackupRuns.journal(agreed),
+                BackupSchedule.journal(agreed),
                 new AgreedJournal<>(
                         agreed.state(HeapExchange.KIND), HeapExchange.KIND, _ -> List.of(), NodeHeaps.Changed::new),
                 KeyProtectionService.journal(agreed),

@@ -54,7 +54,7 @@ final class NodeBackups {
                         monitor::backupMade),
                 () -> serving.get()
                         .filter(_ -> Feature.BACKUP_MANAGEMENT.isIn(level.get()))
-                        .map(ServingParts::backupRuns),
+                        .map(ServingParts::backupStates),
                 () -> groups.led().contains(GroupId.META.toString()) && groups.ready(),
                 clock);
     }

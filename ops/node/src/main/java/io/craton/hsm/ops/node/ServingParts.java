@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.backup.BackupScheduler;
+import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
@@ -399,8 +401,8 @@ final class ServingParts implements AutoCloseable {
         return agreed.state(SharedAlerts.KIND);
     }
 
-    AgreedState<BackupRuns, BackupRuns.Changed> backupRuns() {
-        return agreed.state(BackupRuns.KIND);
+    BackupScheduler.States backupStates() {
+        return new BackupScheduler.States(agreed.state(BackupSchedule.KIND), agreed.state(BackupRuns.KIND));
     }
 
     /** The cluster's audit tree. */

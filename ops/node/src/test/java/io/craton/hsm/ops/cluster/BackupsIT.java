@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.cluster;
 
+import static org.awaitility.Awaitility.await;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -44,12 +46,14 @@ class BackupsIT {
             }
 
             assertThat(publicKey(admin, cluster)).isEqualTo(publicKey);
+            // The node was started without a schedule.
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> admin.json("backup list").path("total").asInt() > 1);
+            assertThat(admin.done("backup schedule --interval-seconds 0")).contains("no backups; keep the newest 24");
             assertThat(directory.resolve("demo.backup"))
                     .hasSameBinaryContentAs(cluster.home()
                             .resolve("n1/data/backups")
-                            .resolve(admin.json("backup list")
-                                    .at("/backups/0/name")
-                                    .asText()));
+                            .resolve(admin.json("backup list").path("backups").valueStream().toList().getLast().path("name").asText()));
             assertThat(cluster.log("n1"))
                     .doesNotContain(Files.readString(directory.resolve("demo.token.share-1"))
                             .strip());

@@ -15,6 +15,7 @@ final class ConsoleActions {
             entry("/backups/create", AdminOperation.BACKUP_CREATE),
             entry("/backups/*/verify", AdminOperation.BACKUP_VERIFY),
             entry("/backups/expire", AdminOperation.BACKUP_EXPIRE),
+            entry("/backups/schedule", AdminOperation.BACKUP_SCHEDULE_SET),
             entry("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE),
             entry("/nodes/*/drain", AdminOperation.NODE_DRAIN),
             entry("/nodes/*/remove", AdminOperation.NODE_REMOVE),
