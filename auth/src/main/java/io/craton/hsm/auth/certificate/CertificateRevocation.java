@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.certificate;
 
+import java.util.Locale;
 import io.craton.hsm.auth.OperatorId;
 import java.util.regex.Pattern;
 
@@ -11,6 +12,11 @@ import java.util.regex.Pattern;
  */
 public record CertificateRevocation(String name, String serial, OperatorId by, long atMillis) {
     private static final Pattern SERIAL = Pattern.compile("0|[1-9a-f][0-9a-f]{0,39}");
+
+    /** A serial number as an operator may write it, in the form of this record. */
+    public static String serialOf(String given) {
+        return given.toLowerCase(Locale.ROOT).replace(":", "").replaceFirst("^0+(?=.)", "");
+    }
 
     public static boolean isSerial(String text) {
         return SERIAL.matcher(text).matches();

@@ -94,6 +94,22 @@ public final class KeyStateDecisions {
                 new Result.Objects(family));
     }
 
+    /**
+     * Repeats a change that a restore has undone, for exactly one key and without reading it. Does nothing if the key is
+     * newer than the backup, or cannot take that state.
+     */
+    public Decision<TokenEvent> repeat(ObjectHandle key, StateChange change) {
+        // Copies follow their original even after it was destroyed.
+        boolean applies = state.object(key)
+                .map(object -> object.material().isPresent()
+                        || reader.apply(object).filter(KeyStateDecisions::isKey).isPresent())
+                .orElseGet(() -> change.to() != KeyState.SUSPENDED && status(key).isPresent());
+        StateChange.Effect effect = StateChange.Effect.IMMEDIATE;
+        return applies && change.to() != KeyState.ACTIVE && !states().of(key).after(change, effect).equals(states().of(key))
+                ? Decision.accepted(new TokenEvent.KeyStatesChanged(List.of(key), change, effect), Result.NOTHING)
+                : Decision.unchanged();
+    }
+
     private KeyStates states() {
         return state.lifecycles().states();
     }

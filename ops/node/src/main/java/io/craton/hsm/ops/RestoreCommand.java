@@ -1,5 +1,8 @@
 package io.craton.hsm.ops;
 
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
@@ -18,7 +21,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Create a single-node cluster from a backup. The node must have no data.",
-            "Requires the cluster key file of the cluster that was backed up."
+            "Requires the cluster key file of the cluster that was backed up.",
+            "With audit logs of that cluster, list what changed after the backup, and repeat the revocations."
         },
         footer = {"", "See docs/operate/disasters.md for the full procedure."})
 final class RestoreCommand extends ConfiguredCommand {
@@ -33,6 +37,16 @@ final class RestoreCommand extends ConfiguredCommand {
                     "Fetch the backup from the directory or bucket in the configuration. BACKUP is then the name of"
                             + " a backup, or the name of the old cluster for its newest backup.")
     private boolean stored;
+
+    @Option(
+            names = "--audit-log",
+            paramLabel = "DIRECTORY",
+            description = "An audit directory of a node of the old cluster, or an audit export. Repeat it for each node."
+                    + " The log in this node's data directory is read too.")
+    private List<Path> auditLogs = new ArrayList<>();
+
+    @Option(names = "--no-audit-log", description = "Do not read the log in this node's data directory.")
+    private boolean ignoresOwnLog;
 
     @Parameters(paramLabel = "BACKUP", description = "A file created by craton-admin backup create.")
     private Path backup = Path.of("");
@@ -54,14 +68,21 @@ final class RestoreCommand extends ConfiguredCommand {
     }
 
     private void run(NodeConfiguration configuration, Path file) throws NodeStartException {
-        Manifest manifest;
+        List<Path> logs = new ArrayList<>(auditLogs);
+        Path ownLog = configuration.node().dataDirectory().resolve("audit");
+        if (!ignoresOwnLog && Files.isDirectory(ownLog)) {
+            logs.add(ownLog);
+        }
+        DisasterRecovery.Restored restored;
         try (KeyFileAccess keyFile = unseal.open(configuration)) {
             DisasterRecovery recovery = new DisasterRecovery(configuration, keyFile);
-            manifest = check ? recovery.verify(file) : recovery.restore(file);
+            restored = check ? recovery.verify(file, logs) : recovery.restore(file, logs);
         }
+        Manifest manifest = restored.manifest();
         print("Backup of " + manifest.cluster() + ", created on " + manifest.node() + " at " + manifest.created()
                 + " by version " + manifest.version() + ": all files are intact.");
         manifest.groups().forEach(it -> print(it.name() + ": up to entry " + it.index() + " of term " + it.term()));
+        restored.changes().report().forEach(this::print);
         if (!check) {
             print(configuration.node().name() + " is the only member of "
                     + configuration.cluster().name()

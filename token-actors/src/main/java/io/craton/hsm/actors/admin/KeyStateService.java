@@ -67,6 +67,17 @@ public final class KeyStateService {
                         TokenReply.DuplicatesRead.class));
     }
 
+    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#repeat}. */
+    public Outcome<Outcome.Unit> repeat(SlotId slot, ObjectHandle key, StateChange change, long deadlineNanos) {
+        return supported()
+                .flatMap(_ -> tokens.ask(
+                        slot,
+                        deadlineNanos,
+                        replyTo -> new TokenMessage.RepeatKeyState(key, change, replyTo),
+                        TokenReply.Answer.class))
+                .map(_ -> Outcome.Unit.UNIT);
+    }
+
     private Outcome<Outcome.Unit> supported() {
         return isAvailable() ? Outcome.OK : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
     }

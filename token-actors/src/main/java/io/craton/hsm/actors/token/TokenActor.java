@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.core.token.KeyStateDecisions;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.crypto.PinScheduler;
@@ -258,11 +259,13 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 enqueue(now -> reader.changed(now, it, environment.time().millis()), answering(true, it.replyTo()));
             case TokenMessage.RestoreToken it ->
                 enqueue(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
+            case TokenMessage.ChangeKeyState it ->
+                changeKeyState(states -> states.change(it.key(), it.change(), it.liftsMillis()), it.replyTo());
+            case TokenMessage.RepeatKeyState it -> changeKeyState(states -> states.repeat(it.key(), it.change()), it.replyTo());
             case TokenMessage.Duplicate it ->
                 enqueue(
                         now -> KeyStateDecisions.duplicate(now, it.object(), it.isBackup()),
                         answering(false, it.replyTo()));
-            case TokenMessage.ChangeKeyState it -> changeKeyState(it);
             case TokenMessage.ReserveEncryptions it ->
                 enqueue(
                         new TokenCommand.ReserveEncryptions(it.key(), TokenLimits.MAX_ENCRYPTIONS),
@@ -303,10 +306,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     /** Even a change that is already recorded is answered only when no lease holder can ignore it. */
-    private void changeKeyState(TokenMessage.ChangeKeyState it) {
+    private void changeKeyState(Function<KeyStateDecisions, Decision<TokenEvent>> decide, ActorRef<TokenReply> replyTo) {
         enqueue(
-                now -> reader.keyStates(now).change(it.key(), it.change(), it.liftsMillis()),
-                (now, decided) -> whenSafe(now, true, () -> it.replyTo().tell(replyOf(decided.decision()))));
+                now -> decide.apply(reader.keyStates(now)),
+                (now, decided) -> whenSafe(now, true, () -> replyTo.tell(replyOf(decided.decision()))));
     }
 
     /** Reseals one batch, and messages itself until nothing is left. */

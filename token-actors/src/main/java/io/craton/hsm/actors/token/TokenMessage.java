@@ -214,6 +214,9 @@ public sealed interface TokenMessage extends ClusterMessage {
     record ChangeKeyState(ObjectHandle key, StateChange change, long liftsMillis, ActorRef<TokenReply> replyTo)
             implements Asked {}
 
+    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#repeat}. Requires level 5. */
+    record RepeatKeyState(ObjectHandle key, StateChange change, ActorRef<TokenReply> replyTo) implements Asked {}
+
     /** Requires level 5. */
     record ReadKeyState(ObjectHandle key, ActorRef<TokenReply> replyTo) implements Question {}
 

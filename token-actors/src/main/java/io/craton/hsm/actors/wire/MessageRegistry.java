@@ -318,7 +318,8 @@ public final class MessageRegistry {
             new Entry(636, EdgeMessage.RecallUses.class),
             new Entry(637, LimitWarnings.class),
             new Entry(650, TokenMessage.StatefulSigning.class),
-            new Entry(651, TokenReply.StatefulSigningIs.class));
+            new Entry(651, TokenReply.StatefulSigningIs.class),
+            new Entry(652, TokenMessage.RepeatKeyState.class));
 
     private static final List<Entry> ROTATION = List.of(
             new Entry(660, TokenMessage.ChangeRotation.class),

@@ -261,6 +261,7 @@ class TravellingMessagesTest {
                 new TokenMessage.ListInventory(OBJECT, 5, replyTo),
                 new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
                 new TokenMessage.ChangeKeyState(OBJECT, SUSPENSION, 7, replyTo),
+                new TokenMessage.RepeatKeyState(OBJECT, SUSPENSION, replyTo),
                 new TokenMessage.ReadKeyState(OBJECT, replyTo),
                 new TokenMessage.LeaseKeyState(OBJECT, "n2", 4, replyTo),
                 new TokenMessage.ReadBusiest(20_000, 5, replyTo),

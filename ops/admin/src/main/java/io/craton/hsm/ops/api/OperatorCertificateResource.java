@@ -253,7 +253,7 @@ final class OperatorCertificateResource {
         String given = call.request().serial();
         String serial = given == null
                 ? ""
-                : given.toLowerCase(Locale.ROOT).replace(":", "").replaceFirst("^0+(?=.)", "");
+                : CertificateRevocation.serialOf(given);
         if (!OperatorId.isName(call.request().name()) || (given != null && !CertificateRevocation.isSerial(serial))) {
             return RouteResult.refused(
                     ProblemKind.MALFORMED_REQUEST, "The name is invalid, or the serial number is not hexadecimal.");

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.node.restore.PendingRevocations;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -216,12 +217,19 @@ public final class ClusteredNode implements NodeAssembly.Running {
             ClusteredNode node = new ClusteredNode(configuration, foundation);
             started.add(node.drain);
             started.add(node.membership);
+            // Until the revocations of a restore are repeated, the API would accept revoked operators.
+            boolean isRestored = PendingRevocations.existIn(DisasterRecovery.raftDirectory(configuration));
+            if (isRestored) {
+                started.add(node.startServing());
+            }
             Optional<RenewableTls> admin = foundation.certificates().admin();
             if (admin.isPresent()) {
                 node.api = started.add(
                         AdminEndpoint.start(configuration, admin.get(), node.access(), node.audit.operators()));
             }
-            node.startServing();
+            if (!isRestored) {
+                node.startServing();
+            }
             node.module = started.add(
                     new SelfTestMonitor(node.crypto, configuration.crypto().selfTestEvery(), node::stepAside));
             node.membership.begin(node.new Host());
@@ -244,13 +252,14 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
     }
 
-    private synchronized void startServing() throws NodeStartException {
+    private synchronized ServingParts startServing() throws NodeStartException {
         ServingParts parts =
                 ServingParts.start(configuration, foundation, membership, majority, local, failure::complete);
         tokens = new TokenProbe();
         serving = parts;
         watch.execute(() -> askTokens(parts));
         var _ = parts.ended().thenRunAsync(this::restartServing, watch);
+        return parts;
     }
 
     private synchronized void restartServing() {

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.node.restore.LaterChanges;
+import java.time.Instant;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.ops.backup.BackupException;
@@ -35,9 +37,16 @@ public final class DisasterRecovery {
     public DisasterRecovery(NodeConfiguration configuration, KeyFileAccess keyFile) {
         this.keyFile = keyFile;
         this.configuration = configuration;
-        this.raft = configuration.node().dataDirectory().resolve("raft");
+        this.raft = raftDirectory(configuration);
         this.draft = raft.resolveSibling("raft.draft");
     }
+
+    static Path raftDirectory(NodeConfiguration configuration) {
+        return configuration.node().dataDirectory().resolve("raft");
+    }
+
+    /** A backup, and what restoring it undoes. */
+    public record Restored(Manifest manifest, LaterChanges changes) {}
 
     /** The recovered log positions, and the directory of the previous data, which a dry run does not create. */
     public record Result(List<Position> positions, Path previousData) {}
@@ -82,15 +91,15 @@ public final class DisasterRecovery {
     /**
      * Checks that a backup can be restored. The node may be running; its data is not changed.
      *
-     * @return the backup's manifest
+     * @param auditLogs see {@link #restore}
      * @throws NodeStartException with a one-line message
      */
-    public Manifest verify(Path backup) throws NodeStartException {
+    public Restored verify(Path backup, List<Path> auditLogs) throws NodeStartException {
         try (ClusterKey key = keyFile.load(configuration)) {
             Files.createDirectories(configuration.node().dataDirectory());
             Path trial = raft.resolveSibling("backup.trial");
             try (DataDirectory _ = DataDirectory.open(trial)) {
-                return trialRestore(backup, key, trial);
+                return withChanges(trialRestore(backup, key, trial), auditLogs);
             }
         } catch (IOException e) {
             throw unusable(e);
@@ -114,10 +123,10 @@ public final class DisasterRecovery {
     /**
      * Restores a backup on a node that has no data.
      *
-     * @return the backup's manifest
+     * @param auditLogs logs of the old cluster, whose later revocations the first start repeats
      * @throws NodeStartException with a one-line message
      */
-    public Manifest restore(Path backup) throws NodeStartException {
+    public Restored restore(Path backup, List<Path> auditLogs) throws NodeStartException {
         Path unpacked = raft.resolveSibling("backup.unpacked");
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
                 ClusterKey key = keyFile.load(configuration)) {
@@ -129,16 +138,26 @@ public final class DisasterRecovery {
                     key, configuration.cluster().keyFile(), configuration.node().dataDirectory());
             Directories.delete(unpacked);
             Directories.delete(draft);
-            Manifest manifest = unpack(backup, key, unpacked, draft);
+            Restored restored = withChanges(unpack(backup, key, unpacked, draft), auditLogs);
+            restored.changes().saveTo(draft);
             new MemberFile(configuration.node().dataDirectory()).delete();
             Directories.delete(raft);
             Directories.move(draft, raft);
             Directories.delete(unpacked);
-            return manifest;
+            return restored;
         } catch (IOException e) {
             throw unusable(e);
         } catch (BackupException | RaftStartException | ClusterKeyException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static Restored withChanges(Manifest manifest, List<Path> auditLogs) throws NodeStartException {
+        try {
+            return new Restored(manifest, LaterChanges.read(auditLogs, Instant.parse(manifest.created())));
+        } catch (IOException e) {
+            throw new NodeStartException(
+                    "cannot read the audit log: " + e + "; name another with --audit-log, or use --no-audit-log", e);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.node.restore.PendingRevocations;
+import java.io.IOException;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.actors.HsmNode;
@@ -253,6 +255,8 @@ final class ServingParts implements AutoCloseable {
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,
                     Clock.systemUTC()));
+            new PendingRevocations(admin, applications, foundation.operatorSettings(), audit.operators())
+                    .repeatAll(DisasterRecovery.raftDirectory(configuration));
             ServingParts parts = new ServingParts(
                     crypto,
                     system,
@@ -288,7 +292,7 @@ final class ServingParts implements AutoCloseable {
             }
             started.keep();
             return parts;
-        } catch (NodeSystemException | IllegalArgumentException e) {
+        } catch (NodeSystemException | IllegalArgumentException | IOException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
     }

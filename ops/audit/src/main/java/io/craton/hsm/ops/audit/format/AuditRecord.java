@@ -95,6 +95,11 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
         return result().equals(AuditEntry.UNKNOWN);
     }
 
+    /** Whether the operation is one with which an application creates, changes or deletes something. */
+    public boolean changesToken() {
+        return slot() >= 0 && OcsfEvent.isChange(operation);
+    }
+
     /** The request ID; empty if the record was not caused by a request. */
     public String request() {
         return fields.path("request").asText();

@@ -77,6 +77,11 @@ final class OcsfEvent {
 
     private OcsfEvent() {}
 
+    /** Whether an operation of an application creates, changes or deletes something. */
+    static boolean isChange(String operation) {
+        return CREATE.contains(operation) || UPDATE.contains(operation) || DELETE.contains(operation);
+    }
+
     static ObjectNode of(AuditRecord record) {
         Kind kind = Kind.of(record.operation());
         ObjectNode event = JsonNodeFactory.instance

@@ -1,0 +1,121 @@
+package io.craton.hsm.ops.node.restore;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.audit.LaterRecords;
+import io.craton.hsm.ops.audit.format.AuditRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** What audit logs say has changed after a backup. Not thread-safe. */
+public final class LaterChanges {
+    /** Earlier revocations are repeated too, because clocks differ and the node that made the backup may have lagged. */
+    private static final Duration MARGIN = Duration.ofMinutes(10);
+
+    private static final int MAX_LISTED = 1_000;
+
+    /** Of the records that revoke something or lift a revocation. */
+    private static final long MAX_KEPT_BYTES = 32L << 20;
+
+    private static final String BY_HAND = "Keys that were compromised or destroyed, and applications and operators"
+            + " that were revoked, may be usable again. Revoke them again before applications connect.";
+
+    private static final Comparator<AuditRecord> ORDER =
+            Comparator.comparing(AuditRecord::time).thenComparing(AuditRecord::node).thenComparingLong(AuditRecord::sequence);
+
+    private final Instant backup;
+    private final NavigableSet<AuditRecord> listed = new TreeSet<>(ORDER);
+    private final List<String> kept = new ArrayList<>();
+    private List<LaterRecords.Coverage> logs = List.of();
+    private long keptBytes;
+    private boolean isListCut;
+    private boolean hasSkipped;
+
+    private LaterChanges(Instant backup) {
+        this.backup = backup;
+    }
+
+    /** @param paths see {@link LaterRecords#read}; may be empty */
+    public static LaterChanges read(List<Path> paths, Instant backup) throws IOException {
+        LaterChanges changes = new LaterChanges(backup);
+        changes.logs = LaterRecords.read(paths, backup.minus(MARGIN), LaterChanges::isChange, changes::add);
+        return changes;
+    }
+
+    private static boolean isChange(AuditRecord record) {
+        return record.succeeded()
+                && AdminOperation.named(record.operation())
+                        .map(operation -> isRelevant(record) || (operation.supportsApproval() && operation != AdminOperation.TOKEN_SESSION_OPEN && operation != AdminOperation.BACKUP_CREATE))
+                        .orElseGet(() -> record.changesToken() && !isOfSession(record));
+    }
+
+    private static boolean isOfSession(AuditRecord record) {
+        return !record.objects().isEmpty()
+                && Revocation.tokenObjects(record.objects().getLast()).findAny().isEmpty();
+    }
+
+    private static boolean isRelevant(AuditRecord record) {
+        return !Revocation.madeBy(record).isEmpty() || !Revocation.liftedBy(record, true).isEmpty();
+    }
+
+    private void add(AuditRecord record) {
+        if (!record.time().isBefore(backup) && listed.add(record) && listed.size() > MAX_LISTED) {
+            listed.removeLast();
+            isListCut = true;
+        }
+        // Applications can destroy any number of objects, which must not displace what operators have revoked.
+        long room = record.actor().has("operator") ? MAX_KEPT_BYTES : MAX_KEPT_BYTES / 2;
+        if (!isRelevant(record)) {
+            return;
+        }
+        if (keptBytes + record.line().length() <= room) {
+            keptBytes += record.line().length();
+            kept.add(record.line());
+        } else {
+            hasSkipped = true;
+        }
+    }
+
+    /** Leaves the revocations in a Raft directory, for the first start of its node. */
+    public void saveTo(Path raftDirectory) throws IOException {
+        PendingRevocations.save(raftDirectory, backup, kept);
+    }
+
+    /** The lines that tell the operator what the restore undoes, and what it cannot know. */
+    public List<String> report() {
+        if (logs.isEmpty()) {
+            return List.of("warning: without an audit log (--audit-log), the changes after the backup are unknown. " + BY_HAND);
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(listed.isEmpty() ? "The audit logs have no change after the backup." : "Changes after the backup. The first start repeats those with *, and suspends destroyed keys; the others are lost:");
+        listed.forEach(record -> lines.add(describe(record)));
+        if (isListCut) {
+            lines.add("  Only the first " + MAX_LISTED + " changes are listed.");
+        }
+        if (hasSkipped) {
+            lines.add("warning: there are too many revocations to repeat all of them. " + BY_HAND);
+        }
+        for (LaterRecords.Coverage log : logs) {
+            lines.add("Read the log of " + log.node() + " until " + log.until() + ".");
+            log.problems().forEach(problem -> lines.add("warning: the log of " + log.node() + ": " + problem));
+        }
+        lines.add("warning: each node records only its own requests. Revocations that are not in these logs are lost.");
+        return lines.stream().map(line -> line.replaceAll("\\p{C}", "?")).toList();
+    }
+
+    private static String describe(AuditRecord record) {
+        return (Revocation.madeBy(record).isEmpty() ? "  " : "* ") + record.time() + " " + record.operation() + " by "
+                + record.actorName() + ": "
+                + record.details().properties().stream()
+                        .filter(detail -> !detail.getValue().isBoolean())
+                        .map(detail -> detail.getKey() + "=" + detail.getValue().asText())
+                        .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,189 @@
+package io.craton.hsm.ops.node.restore;
+
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.certificate.CertificateEvent;
+import io.craton.hsm.auth.certificate.CertificateRevocation;
+import io.craton.hsm.auth.settings.Assignee;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.audit.format.AuditRecord;
+import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Repeats the revocations that {@code restore} has found, before the node serves anyone. They wait in the file {@code
+ * revocations} of the Raft directory: the time of the backup, and then lines of audit logs. Each step is idempotent, and
+ * the file is deleted after the last one.
+ */
+public record PendingRevocations(
+        AdminService admin, ApplicationService applications, OperatorSettingsService operators, OperatorTrail trail) {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingRevocations.class);
+    private static final String FILE = "revocations";
+    private static final OperatorId AUTHOR = new OperatorId("node", "restore");
+
+    /** For one revocation. The first one also waits for the elections. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    static void save(Path raftDirectory, Instant backup, List<String> records) throws IOException {
+        if (!records.isEmpty()) {
+            PrivateFile.replace(
+                    raftDirectory.resolve(FILE),
+                    (backup + "\n" + String.join("\n", records)).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    public static boolean existIn(Path raftDirectory) {
+        return Files.exists(raftDirectory.resolve(FILE));
+    }
+
+    /** The revocations that were not lifted again, in their order, each with the time of its record. */
+    static Map<Revocation, Instant> load(Path raftDirectory) throws IOException {
+        List<String> lines = Files.readAllLines(raftDirectory.resolve(FILE));
+        Instant backup = Instant.parse(lines.getFirst());
+        Map<Revocation, Instant> pending = new LinkedHashMap<>();
+        lines.stream()
+                .skip(1)
+                .map(line -> AuditRecord.parse(line.getBytes(StandardCharsets.UTF_8))
+                        .orElseThrow(() -> new IllegalArgumentException("a line is not an audit record")))
+                .sorted(Comparator.comparing(AuditRecord::time))
+                .forEachOrdered(record -> {
+                    Revocation.liftedBy(record, record.time().isBefore(backup)).forEach(pending::remove);
+                    Revocation.madeBy(record).forEach(revocation -> pending.put(revocation, record.time()));
+                });
+        return pending;
+    }
+
+    /**
+     * Blocks until all are in force. Does nothing without the file.
+     *
+     * @throws IOException with one line for the operator; the node must not serve
+     */
+    public void repeatAll(Path raftDirectory) throws IOException {
+        if (!existIn(raftDirectory)) {
+            return;
+        }
+        Path file = raftDirectory.resolve(FILE);
+        try {
+            Map<Revocation, Instant> pending = load(raftDirectory);
+            for (Map.Entry<Revocation, Instant> each : pending.entrySet()) {
+                repeatPatiently(each.getKey(), each.getValue());
+            }
+            if (!trail.writeAsNode(Act.of("RepeatRevocations", Act.detail("count", pending.size())), AuditEntry.SUCCESS)) {
+                throw new IOException("the audit log cannot be written");
+            }
+            Files.delete(file);
+            LOG.info("repeated {} revocations from the audit logs of the old cluster", pending.size());
+        } catch (IOException | UnavailableException | RuntimeException e) {
+            throw new IOException(
+                    "cannot repeat the revocations made after the backup: " + e.getMessage() + "; start the node again, or move "
+                            + file + " away and make the changes that it lists yourself",
+                    e);
+        }
+    }
+
+    private void repeatPatiently(Revocation revocation, Instant at) throws UnavailableException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (true) {
+            try {
+                repeat(revocation, at.toEpochMilli(), deadline);
+                return;
+            } catch (UnavailableException | OperatorStateUnavailableException e) {
+                if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    private void repeat(Revocation revocation, long atMillis, long deadlineNanos) throws UnavailableException {
+        switch (revocation) {
+            case Revocation.OfKey it -> repeat(it, atMillis, deadlineNanos);
+            case Revocation.OfApplication(String name, boolean isDeleted) ->
+                change(isDeleted ? new ApplicationCommand.Delete(name) : new ApplicationCommand.Revoke(name));
+            case Revocation.OfGrant(String name, String grant) ->
+                change(new ApplicationCommand.RemoveGrant(name, Grant.parse(grant)));
+            case Revocation.OfCertificate(String name, String serial) ->
+                revoke(new CertificateRevocation(name, serial, AUTHOR, atMillis));
+            case Revocation.OfRole it -> operators.change(now -> without(now, it));
+            case Revocation.OfProvider(String name) ->
+                operators.change(now -> now.provider(name).isPresent() ? now.withoutProvider(name) : now);
+        }
+    }
+
+    private void repeat(Revocation.OfKey it, long atMillis, long deadlineNanos) throws UnavailableException {
+        StateChange change = new StateChange(
+                it.to(),
+                "revoked or destroyed after the backup that was restored",
+                new UserAndTime(new KeyUser(AUTHOR.toString(), true), atMillis));
+        if (admin.keyStates().repeat(new SlotId(it.slot()), it.key(), change, deadlineNanos)
+                        instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+                && fault != Fault.SLOT_ID_INVALID) {
+            throw new UnavailableException("slot " + it.slot() + " returned " + fault);
+        }
+    }
+
+    /** A refusal means that the backup does not have the application or the grant. */
+    private void change(ApplicationCommand command) throws UnavailableException {
+        if (!applications.read().isImported()) {
+            throw new UnavailableException("the cluster has no registry of applications yet");
+        }
+        var _ = applications.change(command, AUTHOR.toString());
+    }
+
+    private void revoke(CertificateRevocation revocation) throws UnavailableException {
+        if (!operators.certificates().isEnabled()) {
+            throw new UnavailableException("the cluster has no registry of operator certificates yet");
+        }
+        boolean isStored = operators.certificates().change(registry -> registry.hasRoomFor(revocation)
+                ? new AgreedState.Change<CertificateEvent, Boolean>(List.of(new CertificateEvent.Revoked(revocation)), true)
+                : new AgreedState.Change<CertificateEvent, Boolean>(List.of(), false));
+        if (!isStored) {
+            throw new IllegalStateException("there is no room to revoke the certificates of " + revocation.name());
+        }
+    }
+
+    private static OperatorSettings without(OperatorSettings now, Revocation.OfRole it) {
+        if (!now.hasProvider(it.provider())) {
+            return now;
+        }
+        Assignee assignee = it.group().isEmpty()
+                ? new Assignee(it.provider(), Assignee.Kind.OPERATOR, it.operator())
+                : now.group(it.provider(), it.group());
+        return now.rolesOf(assignee).contains(it.role())
+                ? now.withRoles(assignee, now.rolesOf(assignee).stream().filter(role -> role != it.role()).collect(Collectors.toSet()))
+                : now;
+    }
+}

@@ -1,0 +1,100 @@
+package io.craton.hsm.ops.node.restore;
+
+import io.craton.hsm.auth.certificate.CertificateRevocation;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.ops.audit.format.AuditRecord;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** A change that took access away, as the audit log has it. */
+sealed interface Revocation {
+    record OfKey(int slot, ObjectHandle key, KeyState to) implements Revocation {}
+
+    record OfApplication(String name, boolean isDeleted) implements Revocation {}
+
+    record OfGrant(String application, String grant) implements Revocation {}
+
+    /** @param serial empty for all certificates of the operator */
+    record OfCertificate(String operator, String serial) implements Revocation {}
+
+    /** Either {@code group} or {@code operator} is empty. */
+    record OfRole(String provider, String group, String operator, Role role) implements Revocation {}
+
+    record OfProvider(String name) implements Revocation {}
+
+    /**
+     * What a successful record has revoked. A destroyed key is only suspended, because getting it back may be the
+     * reason for the restore.
+     */
+    static List<Revocation> madeBy(AuditRecord record) {
+        JsonNode details = record.details();
+        String name = details.path("name").asText();
+        if (record.operation().equals("DestroyObject")) {
+            return keys(record, "object", KeyState.SUSPENDED);
+        }
+        return switch (AdminOperation.named(record.operation()).orElse(null)) {
+            case KEY_SUSPEND -> keys(record, "objects", KeyState.SUSPENDED);
+            case KEY_DEACTIVATE -> keys(record, "objects", KeyState.DEACTIVATED);
+            case KEY_COMPROMISE -> keys(record, "objects", KeyState.COMPROMISED);
+            case APPLICATION_REVOKE -> List.of(new OfApplication(name, false));
+            case APPLICATION_DELETE -> List.of(new OfApplication(name, true));
+            case APPLICATION_UNGRANT -> List.of(new OfGrant(name, details.path("grant").asText()));
+            case OPERATOR_CERTIFICATE_REVOKE ->
+                List.of(new OfCertificate(name, CertificateRevocation.serialOf(details.path("serial").asText())));
+            case ROLE_REVOKE -> roles(details);
+            case PROVIDER_REMOVE -> List.of(new OfProvider(details.path("provider").asText()));
+            case null, default -> List.of();
+        };
+    }
+
+    /**
+     * The earlier revocations that a successful record makes unnecessary.
+     *
+     * @param isInBackup something that was created again under a revoked name is the same only if the backup has it
+     */
+    static List<Revocation> liftedBy(AuditRecord record, boolean isInBackup) {
+        JsonNode details = record.details();
+        String name = details.path("name").asText();
+        return switch (AdminOperation.named(record.operation()).orElse(null)) {
+            case KEY_ACTIVATE -> keys(record, "objects", KeyState.SUSPENDED);
+            case APPLICATION_GRANT -> List.of(new OfGrant(name, details.path("grant").asText()));
+            case ROLE_GRANT -> roles(details);
+            case APPLICATION_CREATE ->
+                isInBackup ? List.of(new OfApplication(name, false), new OfApplication(name, true)) : List.of();
+            case OPERATOR_CERTIFICATE_CREATE -> isInBackup ? List.of(new OfCertificate(name, "")) : List.of();
+            case PROVIDER_SET -> isInBackup ? List.of(new OfProvider(details.path("provider").asText())) : List.of();
+            case null, default -> List.of();
+        };
+    }
+
+    private static List<Revocation> keys(AuditRecord record, String detail, KeyState to) {
+        return tokenObjects(record.details().path(detail).asText())
+                .<Revocation>map(key -> new OfKey(record.slot(), key, to))
+                .toList();
+    }
+
+    /** @param handles separated by commas or spaces */
+    static Stream<ObjectHandle> tokenObjects(String handles) {
+        return Stream.of(handles.split("[, ]"))
+                .filter(text -> text.matches("\\d{1,18}"))
+                .map(text -> new ObjectHandle(Long.parseLong(text)))
+                .filter(handle -> handle.isWellFormed() && !handle.isSessionObject());
+    }
+
+    private static List<Revocation> roles(JsonNode details) {
+        List<String> labels = List.of(details.path("roles").asText().split("[\\[\\], ]+"));
+        return Stream.of(Role.values())
+                .filter(role -> labels.contains(role.label()))
+                .<Revocation>map(role -> new OfRole(
+                        details.path("provider").asText(),
+                        details.path("group").asText(),
+                        details.path("name").asText(),
+                        role))
+                .toList();
+    }
+}

@@ -1,0 +1,52 @@
+package io.craton.hsm.ops.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore must not give back the access that was taken away after its backup. */
+@Tag("own-cluster")
+@Tag("full")
+class RestoredRevocationsIT {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void keysApplicationsAndOperatorsStayRevoked() throws IOException {
+        try (TestCluster cluster = TestCluster.up(1)) {
+            AdminProgram admin = AdminProgram.demo(cluster, directory);
+            String token = " --slot 0 --pin-file " + cluster.pinFile();
+            admin.doneWhenAvailable("key generate --type ec --label leaked" + token);
+            admin.done("key generate --type aes --label destroyed" + token);
+            admin.done("application create stolen");
+            admin.done("role grant auditor --provider certificate --name eve");
+            admin.done("backup schedule --keep-count 7");
+            Path backup = Path.of(admin.json("backup create").path("file").asText());
+            admin.done("key compromise leaked --reason test --yes" + token);
+            admin.done("key destroy destroyed --yes" + token);
+            admin.done("application revoke stolen --yes");
+            admin.done("role revoke auditor --provider certificate --name eve");
+            admin.done("operator certificate revoke mallory --yes");
+
+            cluster.craton("kill", "n1");
+            Files.move(cluster.home().resolve("n1/data/raft"), cluster.home().resolve("n1/lost"));
+            String said = cluster.craton("restore", "--config", DisasterIT.configuration(cluster, "n1"), backup.toString());
+            cluster.craton("start", "n1");
+
+            assertThat(said).contains("key.compromise", "DestroyObject", "application.revoke", "role.revoke");
+            admin.doneWhenAvailable("key list" + token);
+            assertThat(admin.done("key show leaked" + token)).containsIgnoringCase("compromised");
+            assertThat(admin.done("key show destroyed" + token)).containsIgnoringCase("suspended");
+            assertThat(admin.done("application show stolen")).containsIgnoringCase("revoked");
+            assertThat(admin.done("role list")).doesNotContain(" eve");
+            assertThat(admin.done("operator certificate list")).contains("mallory");
+            assertThat(admin.done("backup schedule")).contains("keep the newest 7");
+            assertThat(cluster.home().resolve("n1/data/raft/revocations")).doesNotExist();
+        }
+    }
+}

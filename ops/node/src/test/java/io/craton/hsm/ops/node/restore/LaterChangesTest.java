@@ -1,0 +1,102 @@
+package io.craton.hsm.ops.node.restore;
+
+import static io.craton.hsm.core.audit.Act.detail;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.ChainHead;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LaterChangesTest {
+    private static final Instant BACKUP = Instant.parse("2026-03-20T12:00:00Z");
+
+    @TempDir
+    private Path directory;
+
+    private final StringBuilder log = new StringBuilder();
+    private ChainHead head = ChainHead.before("n1");
+
+    private void record(int minutes, String result, String operation, Act.Detail... details) {
+        ChainHead.Added added = head.add(new AuditEntry(
+                BACKUP.plusSeconds(60L * minutes), new Actor.Person("certificate:sam", ""), Act.of(operation, details), result, ""));
+        head = added.head();
+        log.append(new String(added.line(), StandardCharsets.UTF_8)).append('\n');
+    }
+
+    private void done(int minutes, String operation, Act.Detail... details) {
+        record(minutes, AuditEntry.SUCCESS, operation, details);
+    }
+
+    private LaterChanges read(String text) throws IOException {
+        return LaterChanges.read(List.of(Files.writeString(directory.resolve("log"), text)), BACKUP);
+    }
+
+    private Set<Revocation> pending(LaterChanges changes) throws IOException {
+        changes.saveTo(directory);
+        return PendingRevocations.load(directory).keySet();
+    }
+
+    @Test
+    void repeatsTheRevocationsThatWereNotLiftedAndListsTheRest() throws IOException {
+        done(-60, "application.revoke", detail("name", "ancient"));
+        done(-2, "application.delete", detail("name", "renewed"));
+        done(-1, "application.create", detail("name", "renewed"));
+        done(1, "key.compromise", detail("slot", "1"), detail("objects", "4,6"));
+        done(2, "key.suspend", detail("slot", "1"), detail("objects", "8"));
+        done(3, "key.activate", detail("slot", "1"), detail("objects", "8"));
+        done(4, "DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(10)));
+        done(5, "application.delete", detail("name", "stolen"));
+        done(6, "application.create", detail("name", "stolen"));
+        record(7, "APPROVAL_PENDING", "application.revoke", detail("name", "spared"));
+        done(8, "role.revoke", detail("provider", "ldap"), detail("name", "eve"), detail("roles", List.of("auditor")));
+        done(9, "operator-certificate.revoke", detail("name", "eve"), detail("serial", "0A:FF"));
+        done(10, "SetPIN", detail("slot", 1));
+        done(11, "Sign", detail("slot", 1));
+
+        LaterChanges changes = read(log.toString());
+
+        assertThat(pending(changes))
+                .containsExactly(
+                        new Revocation.OfKey(1, new ObjectHandle(4), KeyState.COMPROMISED),
+                        new Revocation.OfKey(1, new ObjectHandle(6), KeyState.COMPROMISED),
+                        new Revocation.OfKey(1, new ObjectHandle(10), KeyState.SUSPENDED),
+                        new Revocation.OfApplication("stolen", true),
+                        new Revocation.OfRole("ldap", "", "eve", Role.AUDITOR),
+                        new Revocation.OfCertificate("eve", "aff"));
+        assertThat(String.join("\n", changes.report()))
+                .contains("* 2026-03-20T12:01:00Z key.compromise", "  2026-03-20T12:10:00Z SetPIN")
+                .doesNotContain("renewed", "spared", "Sign");
+    }
+
+    @Test
+    void skipsAndReportsADamagedRecord() throws IOException {
+        done(1, "key.compromise", detail("slot", "1"), detail("objects", "444"));
+        done(2, "application.revoke", detail("name", "stolen"));
+
+        LaterChanges changes = read(log.toString().replace("\"444\"", "\"446\""));
+
+        assertThat(pending(changes)).containsExactly(new Revocation.OfApplication("stolen", false));
+        assertThat(changes.report()).anyMatch(line -> line.contains("records from 1 on are damaged"));
+    }
+
+    @Test
+    void warnsWithoutALog() throws IOException {
+        assertThat(LaterChanges.read(List.of(), BACKUP).report())
+                .singleElement()
+                .asString()
+                .contains("warning", "--audit-log", "compromised");
+    }
+}
