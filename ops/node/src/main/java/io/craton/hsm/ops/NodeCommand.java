@@ -1,5 +1,7 @@
 package io.craton.hsm.ops;
 
+import io.craton.hsm.ops.config.BackupSettings;
+import java.util.Optional;
 import io.craton.hsm.ops.config.AddressCheck;
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.Hosts;
@@ -45,6 +47,7 @@ final class NodeCommand extends ConfiguredCommand {
         addresses.requireUsable();
         List<String> warnings = addresses.warnings();
         if (check) {
+            requireBackupDirectory(configuration);
             warnings.forEach(warning -> print("warning: " + warning));
             print(configuration.file() + (warnings.isEmpty() ? ": no problems found" : ": valid, with warnings"));
             return;
@@ -60,6 +63,17 @@ final class NodeCommand extends ConfiguredCommand {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
         run(new NodeProcess(configuration, new SealedStart()));
+    }
+
+    /** Only a check refuses this: a node must start while its backup server is down. */
+    private static void requireBackupDirectory(NodeConfiguration configuration) throws ConfigurationException {
+        BackupSettings backup = configuration.backup();
+        Optional<String> problem = backup.directory().startsWith(configuration.node().dataDirectory())
+                ? Optional.empty()
+                : backup.directoryProblem(ProcessEnvironment.serviceWrites());
+        if (problem.isPresent()) {
+            throw new ConfigurationException(List.of(configuration.file() + ": backup.directory: " + problem.get()));
+        }
     }
 
     private static void run(NodeProcess node) throws NodeStartException {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops;
 
+import java.util.stream.Stream;
 import io.craton.hsm.ops.config.ConfigurationException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,14 @@ final class ProcessEnvironment {
         Security.setProperty("networkaddress.cache.negative.ttl", UNKNOWN_NAME_SECONDS);
         // gRPC has its own cache, and reads a system property of the same name.
         System.setProperty("networkaddress.cache.ttl", KNOWN_NAME_SECONDS);
+    }
+
+    /** The directories that the node's systemd unit may write to, as the package's launcher has found them; or none. */
+    static List<Path> serviceWrites() {
+        return Stream.of(System.getenv().getOrDefault("CRATON_SERVICE_WRITES", "").split("[\\s:\"]+"))
+                .filter(path -> path.startsWith("/"))
+                .map(Path::of)
+                .toList();
     }
 
     static boolean logsToJournal() {

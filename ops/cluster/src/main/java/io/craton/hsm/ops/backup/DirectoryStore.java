@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.backup;
 
+import io.craton.hsm.ops.config.BackupSettings;
+import java.nio.file.FileSystemException;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -27,9 +29,16 @@ record DirectoryStore(Path directory) implements BackupStore {
 
     @Override
     public void put(BackupName name, Path file) throws IOException {
-        createPrivate(directory);
-        deleteDrafts(name.cluster());
-        PrivateFile.replace(directory.resolve(name.toString()), out -> Files.copy(file, out));
+        try {
+            createPrivate(directory);
+            deleteDrafts(name.cluster());
+            PrivateFile.replace(directory.resolve(name.toString()), out -> Files.copy(file, out));
+        } catch (FileSystemException e) {
+            throw "Read-only file system".equals(e.getReason())
+                    ? new IOException(
+                            directory + " is read-only for the node; under systemd, " + BackupSettings.sandboxAdvice(directory), e)
+                    : e;
+        }
     }
 
     static void createPrivate(Path directory) throws IOException {

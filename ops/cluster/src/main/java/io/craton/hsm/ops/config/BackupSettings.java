@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.config;
 
+import java.nio.file.Files;
+import java.util.List;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +56,32 @@ public record BackupSettings(
     /** The directory for backups that stay on the node. */
     public static Path localDirectory(Path dataDirectory) {
         return dataDirectory.resolve("backups");
+    }
+
+    /**
+     * Why the node could not write to its backup directory. May wait for a network file system.
+     *
+     * @param sandbox the only directories that the service may write to; empty if it has no such limit
+     */
+    public Optional<String> directoryProblem(List<Path> sandbox) {
+        if (s3.isPresent()) {
+            return Optional.empty();
+        }
+        if (!sandbox.isEmpty() && sandbox.stream().noneMatch(directory.normalize()::startsWith)) {
+            return Optional.of("the service may not write to " + directory + "; " + sandboxAdvice(directory));
+        }
+        Path existing = directory;
+        while (Files.notExists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        return Files.isDirectory(existing) && Files.isWritable(existing)
+                ? Optional.empty()
+                : Optional.of("the user of the node cannot write to " + directory + "; create it with that owner");
+    }
+
+    /** The next step if the sandbox of systemd makes a directory read-only. */
+    public static String sandboxAdvice(Path directory) {
+        return "add ReadWritePaths=" + directory + " under [Service] with 'systemctl edit craton-hsm', and restart the node";
     }
 
     static BackupSettings read(Section section, Path dataDirectory) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.config;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +35,16 @@ class BackupSettingsTest {
                         0,
                         Duration.ZERO,
                         false));
+    }
+
+    @Test
+    void namesTheNextStepForADirectoryOutsideTheSandboxOfTheService() throws ConfigurationException {
+        BackupSettings settings = new NodeFiles(directory).with("backup.directory", "nfs/hsm").load().backup();
+
+        assertThat(settings.directoryProblem(List.of())).isEmpty();
+        assertThat(settings.directoryProblem(List.of(directory.resolve("nfs")))).isEmpty();
+        assertThat(settings.directoryProblem(List.of(directory.resolve("data"))).orElseThrow())
+                .contains("ReadWritePaths=" + directory.resolve("nfs/hsm"), "systemctl edit");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.packaging;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -79,6 +80,50 @@ class InstallationScriptsTest {
                 .contains("restore --config " + root + "/etc/node.conf --check b.zip")
                 .contains("NAMED=1", "OPTIONAL=2", "CRATON_NODE_JAVA_OPTS=-Xmx2g")
                 .doesNotContain("hidden");
+    }
+
+    /** A downloaded backup has mode 0600, and may be in root's home directory. */
+    @Test
+    void restoreReadsFilesThatOnlyRootCanRead() throws IOException {
+        launcher("""
+                offline_program() { cat "$5" "$7/log" "/proc/self/fd/${9#fd:}"; echo "$5"; }
+                """);
+        Path secrets = Files.createDirectory(
+                root.resolve("private"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        for (String file : List.of("backup", "audit/log", "share")) {
+            program("private/" + file, file + "\n");
+        }
+
+        List<String> said = Result.of(
+                        "bash", root + "/bin/craton-hsm", "restore", "--check", secrets + "/backup",
+                        "--audit-log=" + secrets + "/audit", "--unseal-file", secrets + "/share")
+                .succeeds().out().lines().toList();
+
+        assertThat(said).startsWith("backup", "audit/log", "share");
+        assertThat(Path.of(said.getLast())).hasFileName("backup").doesNotExist();
+    }
+
+    @Test
+    void aCheckLearnsWhereTheUnitMayWrite() throws IOException {
+        launcher("prepare_node() { node_command=(sh -c 'echo $CRATON_SERVICE_WRITES'); }\n");
+        program("run/systemd/system/craton-hsm.service", "ProtectSystem=strict\nReadWritePaths=-/key\n");
+        program("run/systemd/system/craton-hsm.service.d/override.conf", "[Service]\nReadWritePaths=/mnt/a /mnt/b");
+
+        assertThat(Result.of("bash", root + "/bin/craton-hsm", "node", "--check").succeeds().out())
+                .contains("/var/lib/craton-hsm /key /mnt/a /mnt/b");
+    }
+
+    /** The real launcher with the service user "daemon", and with {@code functions} in place of the programs. */
+    private void launcher(String functions) throws IOException {
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+        program(
+                "bin/craton-hsm",
+                Files.readString(SOURCES.resolve("bin/craton-hsm"))
+                        .replace("/run/", root + "/run/")
+                        .replace("{/usr/lib,/lib,/run,/etc}", root + "/run"));
+        program("bin/lib/java.sh", "SERVICE_USER=daemon CONFIGURATION_DIRECTORY=" + root + "/etc\n" + functions);
+        program("bin/lib/aot-cache.sh", "");
+        program("etc/node.conf", "");
     }
 
     /** Every user can start a process of root with a command line of their choice, such as "su". */
