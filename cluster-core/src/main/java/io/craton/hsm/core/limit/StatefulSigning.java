@@ -9,9 +9,11 @@ public final class StatefulSigning {
             + " data is running, so a cluster of one node never can. After a restore or recovery, these keys can never"
             + " sign again.";
 
-    /** Why a signature was refused, and the next step. */
-    public static final String OFF = "Signing with stateful keys (HSS, XMSS) is off for this token. To read about the"
-            + " risk and turn it on, run 'craton-admin token stateful-signing on --token LABEL'.";
+    /** Why a signature was refused, without a full stop. */
+    public static final String OFF = "Signing with stateful keys (HSS, XMSS) is off for this token";
+
+    public static final String NEXT_STEP =
+            "To read about the risk and turn it on, run 'craton-admin token stateful-signing on --token LABEL'.";
 
     private StatefulSigning() {}
 }

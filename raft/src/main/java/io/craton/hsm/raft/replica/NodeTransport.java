@@ -25,6 +25,7 @@ final class NodeTransport implements RpcType {
     record Node(
             Followers followers,
             Recoveries recoveries,
+            RollbackGuard guard,
             LeaderHeartbeats leaders,
             SharedHeartbeats heartbeats,
             ElectionTimeouts timeouts,
@@ -57,7 +58,7 @@ final class NodeTransport implements RpcType {
         public GrpcServices newRaftServerRpc(RaftServer server) {
             GrpcServicesImpl made = (GrpcServicesImpl) super.newRaftServerRpc(OrderedAppends.of(server));
             services = made;
-            return new VotingRpc(made, node.recoveries(), node.removed());
+            return new VotingRpc(made, node.recoveries(), node.guard(), node.removed());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import io.craton.hsm.core.tls.NodeCredential;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls the server TLS context
  * @param peers checks that a message comes from the member that it names
  * @param recoveries the replicas that must not vote or acknowledge entries
+ * @param guard keeps rolled-back replicas out of their groups
  * @param leaders records the calls that were accepted
  * @param terms answers the leadership checks of other nodes
  * @param heartbeats receives the shared heartbeats of other nodes
@@ -42,12 +44,13 @@ record PeersOnly(
         SslContext tls,
         PeerCertificates peers,
         Recoveries recoveries,
+        RollbackGuard guard,
         LeaderHeartbeats leaders,
         TermService terms,
         SharedHeartbeats heartbeats)
         implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
     private static final List<String> PEER_SERVICES =
-            List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE);
+            List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE, HistoryCalls.SERVICE);
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
@@ -55,11 +58,13 @@ record PeersOnly(
         return builder.sslContext(tls)
                 .addService(terms.definition())
                 .addService(heartbeats.definition())
+                .addService(HistoryCalls.service(guard::answer))
                 .callExecutor(this)
                 .intercept(leaders)
                 .intercept(new CommitBound())
                 .intercept(new ReadableEntries())
                 .intercept(new RecoveringCalls(recoveries))
+                .intercept(guard)
                 .intercept(this);
     }
 
@@ -99,8 +104,9 @@ record PeersOnly(
             case RaftRpcRequestProto termQuery -> peers.isGenuine(presented, termQuery, false);
             case SharedHeartbeat heartbeat ->
                 senders.add(heartbeat.sender())
-                        ? peers.isGenuine(presented, heartbeats.origin(heartbeat), false)
+                        ? peers.isGenuine(presented, heartbeats.origin(heartbeat.sender()), false)
                         : peers.hasKeyOf(heartbeat.sender(), presented);
+            case HistoryReportProto report -> peers.isGenuine(presented, heartbeats.origin(report.getSender()), false);
             default -> false;
         };
         return isGenuine

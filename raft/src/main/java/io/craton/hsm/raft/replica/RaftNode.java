@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.replica;
 
+import java.util.stream.Stream;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupProgress;
 import io.craton.hsm.raft.GroupStatus;
@@ -171,7 +172,10 @@ public final class RaftNode implements AutoCloseable {
     /** The condition of the replicas' files. Reads only memory. */
     public StorageStatus storage() {
         return new StorageStatus(
-                damageHandlers.stream().flatMap(it -> it.fault().stream()).toList(),
+                Stream.concat(
+                                groups().stream().flatMap(group -> guard().forkOf(group).stream()),
+                                damageHandlers.stream().flatMap(it -> it.fault().stream()))
+                        .toList(),
                 replicas.values().stream()
                         .flatMap(replica -> replica.health().rebuild().stream())
                         .toList(),
@@ -337,6 +341,10 @@ public final class RaftNode implements AutoCloseable {
      */
     public RecordPurge purge(GroupId group, Predicate<byte[]> outdated) {
         return new RecordPurge(replica(group), outdated);
+    }
+
+    RollbackGuard guard() {
+        return server.guard();
     }
 
     /** Tests hold its monitor to silence this node. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.raft.storage.PeerMemory;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.GroupId;
@@ -68,6 +69,7 @@ final class RatisServer implements AutoCloseable {
     private final ElectionTimers elections;
     private final SharedHeartbeats heartbeats;
     private final TermClient terms;
+    private final RollbackGuard guard;
     private final RaftServer server;
     private volatile boolean removed;
 
@@ -83,6 +85,7 @@ final class RatisServer implements AutoCloseable {
         this.elections = new ElectionTimers(recoveries, timeouts.leaders());
         this.heartbeats = new SharedHeartbeats(settings, channels, elections);
         this.terms = new TermClient(settings, channels);
+        this.guard = new RollbackGuard(settings.self(), replicas.values(), PeerMemory.load(directory), channels);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.self()))
                 .setThreadGroup(timers.threads())
@@ -147,6 +150,7 @@ final class RatisServer implements AutoCloseable {
                 directory.founded();
             }
             starting.server.start();
+            starting.guard.start();
             return starting;
         } catch (IOException | RuntimeException e) {
             starting.abandon();
@@ -167,6 +171,10 @@ final class RatisServer implements AutoCloseable {
         if (server.getServerRpc() instanceof VotingRpc rpc) {
             RatisChannels.reconnect(rpc.services());
         }
+    }
+
+    RollbackGuard guard() {
+        return guard;
     }
 
     TermClient terms() {
@@ -301,6 +309,7 @@ final class RatisServer implements AutoCloseable {
                         new NodeTransport.Node(
                                 followers,
                                 recoveries,
+                                guard,
                                 timeouts.leaders(),
                                 heartbeats,
                                 ElectionTimeouts.of(settings),
@@ -311,7 +320,7 @@ final class RatisServer implements AutoCloseable {
 
     private long reportedTerm(RaftGroupId group) {
         return replicas.values().stream()
-                .filter(replica -> replica.raftGroup().equals(group))
+                .filter(replica -> replica.raftGroup().equals(group) && !guard.abstains(group))
                 .filter(replica -> replica.health().damage().isEmpty()) // see DamageHandler
                 .mapToLong(GroupReplica::reportedTerm)
                 .findFirst()
@@ -326,6 +335,7 @@ final class RatisServer implements AutoCloseable {
 
     @Override
     public void close() {
+        guard.close();
         replicas.values().forEach(GroupReplica::close);
         terms.close();
         heartbeats.close();

@@ -150,9 +150,9 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
     }
 
     /** The sender as a member of the cluster, in the form that {@link PeerCertificates} checks. */
-    RaftRpcRequestProto origin(SharedHeartbeat heartbeat) {
+    RaftRpcRequestProto origin(String sender) {
         return RaftRpcRequestProto.newBuilder()
-                .setRequestorId(ByteString.copyFromUtf8(heartbeat.sender()))
+                .setRequestorId(ByteString.copyFromUtf8(sender))
                 .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(meta))
                 .build();
     }

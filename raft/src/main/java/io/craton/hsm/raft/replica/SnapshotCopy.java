@@ -1,5 +1,7 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.raft.storage.DamagedException;
+import java.util.Optional;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.storage.Refounding;
 import io.craton.hsm.raft.storage.SnapshotCheck;
@@ -15,6 +17,10 @@ record SnapshotCopy(GroupReplica replica) {
             throw new JournalException.Unavailable(
                     "this node is still copying " + replica.group() + " from the others; ask another node");
         }
+        Optional<String> damage = replica.health().damage();
+        if (damage.isPresent()) {
+            throw new JournalException.Unavailable("the data of this node is damaged; ask another node: " + damage.get());
+        }
         long end = System.nanoTime() + deadline.toNanos();
         replica.takeSnapshot(deadline);
         // Ratis takes no snapshot of a group with only one entry. A new group gets its second within a second.
@@ -27,7 +33,12 @@ record SnapshotCopy(GroupReplica replica) {
             replica.takeSnapshot(deadline);
         }
         Refounding.Position position = replica.machine().copyLatestSnapshot(target);
-        SnapshotCheck.check(target, replica.group());
+        try {
+            SnapshotCheck.check(target, replica.group());
+        } catch (DamagedException e) {
+            replica.health().reportDamage(String.valueOf(e.getMessage()));
+            throw e;
+        }
         return position;
     }
 

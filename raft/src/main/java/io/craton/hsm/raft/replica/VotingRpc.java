@@ -21,16 +21,19 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Delegates outgoing calls to Ratis, but blocks the vote requests of recovering replicas.
+ * Delegates outgoing calls to Ratis, but blocks the vote requests of replicas that are recovering or may be rolled back.
  *
  * @param removed called when a leader answers that this node is no longer a member
  */
-record VotingRpc(GrpcServicesImpl services, Recoveries recoveries, Runnable removed) implements GrpcServices {
+record VotingRpc(GrpcServicesImpl services, Recoveries recoveries, RollbackGuard guard, Runnable removed) implements GrpcServices {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        if (recoveries.recovering(
-                ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()))) {
+        RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+        if (recoveries.recovering(group)) {
             throw new IOException("the replica is still recovering and cannot start an election");
+        }
+        if (guard.abstains(group)) {
+            throw new IOException(RollbackGuard.UNCONFIRMED);
         }
         RequestVoteReplyProto reply = services.requestVote(request);
         if (reply.getShouldShutdown()) {

@@ -56,9 +56,8 @@ public final class SnapshotCheck {
             readRecords(database);
             return snapshot;
         } catch (RocksDBException e) {
-            throw e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption
-                    ? new DamagedException(damaged + e.getMessage(), e)
-                    : new IOException("cannot read the snapshot of " + group + ": " + e.getMessage(), e);
+            IOException failure = DatabaseFiles.failure(DatabaseFiles.READ, snapshot.directory(), e);
+            throw failure instanceof DamagedException ? new DamagedException(damaged + e.getMessage(), e) : failure;
         } catch (IllegalStateException e) {
             throw new DamagedException(damaged + e.getMessage(), e);
         }

@@ -1,5 +1,7 @@
 package io.craton.hsm.raft.replica;
 
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import static io.craton.hsm.raft.replica.TestCluster.G1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -85,8 +87,9 @@ class PeerCallsTest {
     void answersAMemberOnlyUnderItsOwnCertificate() {
         TestCluster.found(directory.resolve("member"));
         RaftSettings settings = settings("member");
-        try (RaftNode node = RaftNode.start(settings)) {
+        try (RaftNode node = start(settings)) {
             assertThat(node.members(G1)).hasSize(2);
+            assertRefused(() -> callWithoutReport(settings, candidate, stub -> stub.requestVote(vote())));
             ByteString answeredBy = call(
                     settings,
                     candidate,
@@ -98,6 +101,7 @@ class PeerCallsTest {
                 assertDenied(() -> call(settings, other, stub -> stub.requestVote(vote())));
                 assertDenied(() -> call(settings, other, stub -> stub.startLeaderElection(election())));
                 assertDenied(() -> term(settings, other));
+                assertDenied(() -> callWithoutReport(settings, other, PeerCallsTest::report));
                 assertDenied(() -> append(settings, other, 9, RaftLog.INVALID_LOG_INDEX));
             }
             assertThat(node.status(G1).term()).isLessThan(9);
@@ -110,7 +114,7 @@ class PeerCallsTest {
         RaftSettings settings = settings("keys");
         RenewableTls own = Objects.requireNonNull(settings.tls());
         TlsFiles renewed = authority.issue("renewed", "IP:127.0.0.1,DNS:" + CANDIDATE);
-        try (RaftNode node = RaftNode.start(settings)) {
+        try (RaftNode node = start(settings)) {
             own.adopt(MemberKeys.NONE
                     .recording(CANDIDATE, TestAuthority.credential(candidate))
                     .recording(CANDIDATE, TestAuthority.credential(renewed)));
@@ -135,7 +139,7 @@ class PeerCallsTest {
                         .context()
                         .getServerSocketFactory()
                         .createServerSocket(dialled.raftPort());
-                RaftNode _ = RaftNode.start(settings)) {
+                RaftNode _ = start(settings)) {
             impostor.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
             try (SSLSocket connection = (SSLSocket) impostor.accept()) {
                 connection.setHandshakeApplicationProtocolSelector((_, _) -> "h2");
@@ -149,7 +153,7 @@ class PeerCallsTest {
     void acceptsSharedHeartbeatsOnlyUnderTheSendersOwnCertificate() {
         TestCluster.found(directory.resolve("heartbeats"));
         RaftSettings settings = settings("heartbeats");
-        try (RaftNode _ = RaftNode.start(settings)) {
+        try (RaftNode _ = start(settings)) {
             sendHeartbeats(settings, candidate, CANDIDATE, CANDIDATE);
             assertDenied(() -> sendHeartbeats(settings, tls, CANDIDATE));
             assertDenied(() -> sendHeartbeats(settings, elsewhere, "other.example"));
@@ -231,7 +235,7 @@ class PeerCallsTest {
                         StateMachineLogEntryProto.newBuilder().setLogData(ByteString.copyFromUtf8("no entry")))
                 .build();
         LogEntryProto nothing = entry(1).toBuilder().clearMetadataEntry().build();
-        try (RaftNode node = RaftNode.start(settings)) {
+        try (RaftNode node = start(settings)) {
             for (LogEntryProto forged : List.of(members, change, nothing)) {
                 assertStatus(Status.Code.INVALID_ARGUMENT, () -> append(settings, 1, 0, forged));
             }
@@ -248,7 +252,7 @@ class PeerCallsTest {
         Path list = authority.revoke(revoked.certificate());
         TlsFiles looksUp = new TlsFiles(tls.authorities(), tls.certificate(), tls.privateKey(), List.of(list));
         RaftSettings settings = settings("revocation", peers(), TestAuthority.tls(looksUp));
-        try (RaftNode _ = RaftNode.start(settings)) {
+        try (RaftNode _ = start(settings)) {
             int port = settings.selfPeer().raftPort();
             assertThat(TestDialler.isLetIn(TestAuthority.tls(candidate).context(), port))
                     .isTrue();
@@ -260,7 +264,7 @@ class PeerCallsTest {
     @Test
     void asksNothingOfAReplicaThatRecovers() {
         RaftSettings settings = settings("empty");
-        try (RaftNode node = RaftNode.start(settings)) {
+        try (RaftNode node = start(settings)) {
             assertThat(node.status(G1).recovering()).isTrue();
             assertRefused(() -> call(settings, candidate, stub -> stub.requestVote(vote())));
             assertRefused(() -> call(settings, candidate, stub -> stub.startLeaderElection(election())));
@@ -279,7 +283,7 @@ class PeerCallsTest {
     void commitsNothingThatTheLeaderHasNotSent() {
         TestCluster.found(directory.resolve("first"));
         RaftSettings settings = settings("first");
-        try (RaftNode _ = RaftNode.start(settings)) {
+        try (RaftNode _ = start(settings)) {
             assertThat(append(settings, 1, RaftLog.INVALID_LOG_INDEX, entry(1)).getResult())
                     .isEqualTo(AppendResult.SUCCESS);
             assertThat(append(settings, 2, 0).getFollowerCommit()).isEqualTo(RaftLog.INVALID_LOG_INDEX);
@@ -293,7 +297,7 @@ class PeerCallsTest {
     void holdsEveryEntryThatItAcknowledges(String name, long secondTerm, int secondCount) {
         TestCluster.found(directory.resolve(name));
         RaftSettings settings = settings(name);
-        try (RaftNode _ = RaftNode.start(settings)) {
+        try (RaftNode _ = start(settings)) {
             AppendEntriesReplyProto second = send(
                             settings, candidate, fromStart(1, 1), fromStart(secondTerm, secondCount))
                     .getLast();
@@ -406,7 +410,34 @@ class PeerCallsTest {
         R on(RaftServerProtocolServiceBlockingStub stub);
     }
 
+    /** Returns when the node has tried to reach the other member. */
+    private static RaftNode start(RaftSettings settings) {
+        RaftNode node = RaftNode.start(settings);
+        await().atMost(TestCluster.PATIENCE).until(() -> !node.guard().abstains(node.replica(G1).raftGroup()));
+        return node;
+    }
+
+    private static HistoryReportProto report(RaftServerProtocolServiceBlockingStub stub) {
+        return ClientCalls.blockingUnaryCall(
+                stub.getChannel(),
+                HistoryCalls.EXCHANGE,
+                stub.getCallOptions(),
+                HistoryReportProto.newBuilder().setSender(CANDIDATE).setReceiver("n1").build());
+    }
+
+    /** Like a node, first reports its history. A caller that may not do so goes on, to get the answer to its call. */
     private static <R> R call(RaftSettings settings, TlsFiles files, Call<R> call) {
+        return callWithoutReport(settings, files, stub -> {
+            try {
+                var _ = report(stub);
+            } catch (StatusRuntimeException e) {
+                assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
+            }
+            return call.on(stub);
+        });
+    }
+
+    private static <R> R callWithoutReport(RaftSettings settings, TlsFiles files, Call<R> call) {
         ManagedChannel channel = NettyChannelBuilder.forTarget(
                         settings.selfPeer().address())
                 .sslContext(GrpcUtil.buildSslContextForClient(new GrpcTlsConfig(

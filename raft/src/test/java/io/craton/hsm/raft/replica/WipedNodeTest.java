@@ -61,18 +61,17 @@ class WipedNodeTest {
         writer.assertHeld(cluster.leader(G1));
     }
 
-    /** The same scenario with the founding marker on the wiped node shows the damage that its vote would do. */
+    /** With the founding marker, the wiped node would vote. Here, a node that it can reach remembers its log. */
     @Test
-    void foundingAgainWouldLoseAcknowledgedWrites() {
+    void isNotTrustedAfterFoundingAgain() {
         cluster = own = TestCluster.of(directory, 3).startAll();
-        TestWriter writer = acknowledgedOnlyByN1AndN2();
+        acknowledgedOnlyByN1AndN2();
         cluster.wipe("n2");
-        cluster.stop("n1");
 
         TestCluster.found(cluster.settings("n2").dataDirectory());
-        cluster.start("n2");
-        cluster.start("n3");
-        assertThat(writer.isHeld(cluster.leader(G1))).isFalse();
+        RaftNode founded = cluster.start("n2");
+
+        await().atMost(PATIENCE).until(() -> founded.status(G1).damage().isPresent());
     }
 
     @Test

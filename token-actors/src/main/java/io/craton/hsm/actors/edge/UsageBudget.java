@@ -159,7 +159,7 @@ final class UsageBudget {
             case TokenReply.Refusal(Fault fault) -> {
                 if (fault == Fault.STATEFUL_SIGNING_OFF && explained.add(slot)) {
                     // An application sees only a return value.
-                    LOG.warn("slot {}: {}", slot.value(), StatefulSigning.OFF);
+                    LOG.warn("slot {}: {}. {}", slot.value(), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
                     timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
                 }
                 yield Outcome.refused(fault);

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.core.fault.Fault;
 
 /**
@@ -51,6 +52,7 @@ public record FaultText(String cause, String nextStep) {
                 new FaultText(
                         "The token has no user PIN yet",
                         "A security officer can set one with 'craton-admin pin reset'.");
+            case STATEFUL_SIGNING_OFF -> new FaultText(StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
             case USER_NOT_LOGGED_IN -> new FaultText("This needs a login to the token", "Repeat it with the user PIN.");
             case USER_ALREADY_LOGGED_IN, USER_ANOTHER_ALREADY_LOGGED_IN, USER_TYPE_INVALID ->
                 new FaultText(

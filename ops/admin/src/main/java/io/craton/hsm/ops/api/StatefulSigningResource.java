@@ -59,6 +59,6 @@ final class StatefulSigningResource {
                                                 StatefulSigning.RISK,
                                                 "Signing with stateful keys is " + (isOn ? "on" : "off")
                                                         + " for the token in slot " + slot.value() + "."))
-                                : RouteResult.upgradeRequired()));
+                                : RouteResult.upgradeRequired(node)));
     }
 }

@@ -42,7 +42,7 @@ public record TreeStatus(SortedMap<String, String> broken, List<String> silent) 
                                         AuditProblem.Kind.FAULT,
                                         it.getKey(),
                                         "The audit log was modified or rolled back: the node " + it.getValue()
-                                                + ". Keep a copy of its data directory and investigate.")),
+                                                + ". Save its audit directory as evidence, and investigate.")),
                         silent.stream()
                                 .map(it -> new AuditProblem(
                                         AuditProblem.Kind.SILENT,

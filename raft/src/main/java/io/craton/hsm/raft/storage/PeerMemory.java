@@ -1,0 +1,111 @@
+package io.craton.hsm.raft.storage;
+
+import io.craton.hsm.core.codec.Check;
+import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.codec.proto.PeerMemoryProto;
+import io.craton.hsm.raft.GroupId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What this node knows about the logs of the others, in the file {@code peers} of its Raft directory. Losing it loses
+ * only evidence, so a disk that fails here stops nothing. Thread-safe; only {@link #save} blocks.
+ */
+public final class PeerMemory {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerMemory.class);
+
+    /** Enough for 10 000 pairs of a group and a present or former member. */
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final Path file;
+    private final Map<String, Long> held = new ConcurrentSkipListMap<>();
+    private final Set<String> forked = new ConcurrentSkipListSet<>();
+
+    /** Guarded by this, like the next field. */
+    private PeerMemoryProto saved = PeerMemoryProto.getDefaultInstance();
+
+    private boolean isFailing;
+
+    private PeerMemory(Path file) {
+        this.file = file;
+    }
+
+    /** Ignores a damaged file: a wrong number in it would accuse a healthy node. */
+    public static PeerMemory load(DataDirectory directory) {
+        PeerMemory memory = new PeerMemory(directory.root().resolve("peers"));
+        if (Files.exists(memory.file)) {
+            try (InputStream in = Files.newInputStream(memory.file)) {
+                PeerMemoryProto found =
+                        Check.parse(PeerMemoryProto.parser(), in.readNBytes(MAX_BYTES + 1), MAX_BYTES, "the file");
+                Check.that(found.equals(withChecksum(found.toBuilder())), "the checksum is wrong");
+                memory.held.putAll(found.getHeldMap());
+                memory.forked.addAll(found.getForkedList());
+                memory.saved = found;
+            } catch (IOException | CorruptRecordException e) {
+                LOG.warn("ignoring {}, which is written again: {}", memory.file, e.getMessage());
+            }
+        }
+        return memory;
+    }
+
+    private static PeerMemoryProto withChecksum(PeerMemoryProto.Builder content) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(content.clearChecksum().build().toByteArray());
+        return content.setChecksum((int) checksum.getValue()).build();
+    }
+
+    /** The highest committed entry that {@code node} is known to have stored; -1 if none. */
+    public long held(GroupId group, String node) {
+        return held.getOrDefault(group + "/" + node, -1L);
+    }
+
+    public void remember(GroupId group, String node, long committedIndex) {
+        held.merge(group + "/" + node, committedIndex, Math::max);
+    }
+
+    /** Call when this node has lost its own replica. What it knew may belong to a history that no node has any more. */
+    public void forget(GroupId group) {
+        held.keySet().removeIf(key -> key.startsWith(group + "/"));
+    }
+
+    public boolean isForked(GroupId group) {
+        return forked.contains(group.toString());
+    }
+
+    /** Permanent for this directory. Returns false if it was already known. */
+    public boolean markForked(GroupId group) {
+        return forked.add(group.toString());
+    }
+
+    /** Replaces the file atomically, if anything has changed. Logs a failure; the next call tries again. */
+    public synchronized void save() {
+        PeerMemoryProto now =
+                withChecksum(PeerMemoryProto.newBuilder().putAllHeld(held).addAllForked(forked));
+        if (now.equals(saved)) {
+            return;
+        }
+        try {
+            Path draft = Files.write(file.resolveSibling("peers.new"), now.toByteArray());
+            Disk.REAL.sync(draft);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            Disk.REAL.sync(Disk.parent(file));
+            saved = now;
+            isFailing = false;
+        } catch (IOException e) {
+            if (!isFailing) {
+                LOG.warn("cannot write {}: {}", file, e.toString());
+            }
+            isFailing = true;
+        }
+    }
+}
