@@ -1,7 +1,7 @@
 package io.craton.hsm.auth.certificate;
 
-import java.util.Locale;
 import io.craton.hsm.auth.OperatorId;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**

@@ -53,7 +53,8 @@ final class LimitRecords {
             case LimitEvent.KeyUpdated(ObjectHandle handle, LimitedKey key, boolean revokes) ->
                 (revokes ? proto.setKeyRevoked(write(handle, key)) : proto.setKeyUpdated(write(handle, key))).build();
             case LimitEvent.EpochBegan(long epoch) -> proto.setEpochBegan(epoch).build();
-            case LimitEvent.StatefulSigningSet(boolean isOn) -> proto.setStatefulSigningSet(isOn).build();
+            case LimitEvent.StatefulSigningSet(boolean isOn) ->
+                proto.setStatefulSigningSet(isOn).build();
         };
     }
 

@@ -103,9 +103,12 @@ public final class KeyStateDecisions {
         boolean applies = state.object(key)
                 .map(object -> object.material().isPresent()
                         || reader.apply(object).filter(KeyStateDecisions::isKey).isPresent())
-                .orElseGet(() -> change.to() != KeyState.SUSPENDED && status(key).isPresent());
+                .orElseGet(
+                        () -> change.to() != KeyState.SUSPENDED && status(key).isPresent());
         StateChange.Effect effect = StateChange.Effect.IMMEDIATE;
-        return applies && change.to() != KeyState.ACTIVE && !states().of(key).after(change, effect).equals(states().of(key))
+        return applies
+                        && change.to() != KeyState.ACTIVE
+                        && !states().of(key).after(change, effect).equals(states().of(key))
                 ? Decision.accepted(new TokenEvent.KeyStatesChanged(List.of(key), change, effect), Result.NOTHING)
                 : Decision.unchanged();
     }

@@ -56,7 +56,8 @@ public record LimitDecisions(long epoch) {
         }
         return ledger(state).signsStatefully() == isOn
                 ? Decision.unchanged()
-                : Decision.accepted(new TokenEvent.LimitsChanged(new LimitEvent.StatefulSigningSet(isOn)), Result.NOTHING);
+                : Decision.accepted(
+                        new TokenEvent.LimitsChanged(new LimitEvent.StatefulSigningSet(isOn)), Result.NOTHING);
     }
 
     /** The index that {@link #takeIndex} has handed out. */

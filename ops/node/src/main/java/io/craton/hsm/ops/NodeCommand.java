@@ -1,8 +1,7 @@
 package io.craton.hsm.ops;
 
-import io.craton.hsm.ops.config.BackupSettings;
-import java.util.Optional;
 import io.craton.hsm.ops.config.AddressCheck;
+import io.craton.hsm.ops.config.BackupSettings;
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
@@ -14,6 +13,7 @@ import io.craton.hsm.ops.node.SealedStart;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,9 +68,10 @@ final class NodeCommand extends ConfiguredCommand {
     /** Only a check refuses this: a node must start while its backup server is down. */
     private static void requireBackupDirectory(NodeConfiguration configuration) throws ConfigurationException {
         BackupSettings backup = configuration.backup();
-        Optional<String> problem = backup.directory().startsWith(configuration.node().dataDirectory())
-                ? Optional.empty()
-                : backup.directoryProblem(ProcessEnvironment.serviceWrites());
+        Optional<String> problem =
+                backup.directory().startsWith(configuration.node().dataDirectory())
+                        ? Optional.empty()
+                        : backup.directoryProblem(ProcessEnvironment.serviceWrites());
         if (problem.isPresent()) {
             throw new ConfigurationException(List.of(configuration.file() + ": backup.directory: " + problem.get()));
         }

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops;
 
-import java.util.stream.Stream;
 import io.craton.hsm.ops.config.ConfigurationException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.Security;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the JVM to the service manager or container that it runs in. */
@@ -29,7 +29,9 @@ final class ProcessEnvironment {
 
     /** The directories that the node's systemd unit may write to, as the package's launcher has found them; or none. */
     static List<Path> serviceWrites() {
-        return Stream.of(System.getenv().getOrDefault("CRATON_SERVICE_WRITES", "").split("[\\s:\"]+"))
+        return Stream.of(System.getenv()
+                        .getOrDefault("CRATON_SERVICE_WRITES", "")
+                        .split("[\\s:\"]+"))
                 .filter(path -> path.startsWith("/"))
                 .map(Path::of)
                 .toList();

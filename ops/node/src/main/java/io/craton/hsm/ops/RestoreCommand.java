@@ -1,15 +1,15 @@
 package io.craton.hsm.ops;
 
-import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.List;
 import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.node.DisasterRecovery;
 import io.craton.hsm.ops.node.FetchedBackup;
 import io.craton.hsm.ops.node.NodeStartException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,8 +41,9 @@ final class RestoreCommand extends ConfiguredCommand {
     @Option(
             names = "--audit-log",
             paramLabel = "DIRECTORY",
-            description = "An audit directory of a node of the old cluster, or an audit export. Repeat it for each node."
-                    + " The log in this node's data directory is read too.")
+            description =
+                    "An audit directory of a node of the old cluster, or an audit export. Repeat it for each node."
+                            + " The log in this node's data directory is read too.")
     private List<Path> auditLogs = new ArrayList<>();
 
     @Option(names = "--no-audit-log", description = "Do not read the log in this node's data directory.")

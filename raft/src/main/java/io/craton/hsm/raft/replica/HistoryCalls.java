@@ -50,11 +50,11 @@ final class HistoryCalls implements AutoCloseable {
         }
     };
 
-    static final MethodDescriptor<HistoryReportProto, HistoryReportProto> EXCHANGE =
-            MethodDescriptor.newBuilder(REPORT, REPORT)
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Exchange"))
-                    .build();
+    static final MethodDescriptor<HistoryReportProto, HistoryReportProto> EXCHANGE = MethodDescriptor.newBuilder(
+                    REPORT, REPORT)
+            .setType(MethodDescriptor.MethodType.UNARY)
+            .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Exchange"))
+            .build();
 
     private final PeerChannels channels;
 

@@ -49,8 +49,8 @@ record PeersOnly(
         TermService terms,
         SharedHeartbeats heartbeats)
         implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
-    private static final List<String> PEER_SERVICES =
-            List.of("ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE, HistoryCalls.SERVICE);
+    private static final List<String> PEER_SERVICES = List.of(
+            "ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE, HistoryCalls.SERVICE);
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {

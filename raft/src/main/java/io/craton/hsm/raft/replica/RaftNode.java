@@ -1,6 +1,5 @@
 package io.craton.hsm.raft.replica;
 
-import java.util.stream.Stream;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupProgress;
 import io.craton.hsm.raft.GroupStatus;
@@ -29,6 +28,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -31,7 +31,13 @@ final class RatisConfiguration {
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 new PeersOnly(
-                        new PeerTls(peers.tls()), peers, node.recoveries(), node.guard(), node.leaders(), terms, node.heartbeats()));
+                        new PeerTls(peers.tls()),
+                        peers,
+                        node.recoveries(),
+                        node.guard(),
+                        node.leaders(),
+                        terms,
+                        node.heartbeats()));
         return parameters;
     }
 

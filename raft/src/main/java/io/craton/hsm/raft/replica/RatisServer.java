@@ -1,6 +1,5 @@
 package io.craton.hsm.raft.replica;
 
-import io.craton.hsm.raft.storage.PeerMemory;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.GroupId;
@@ -11,6 +10,7 @@ import io.craton.hsm.raft.membership.PeerRecords;
 import io.craton.hsm.raft.storage.DataDirectory;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalStateMachine;
+import io.craton.hsm.raft.storage.PeerMemory;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;

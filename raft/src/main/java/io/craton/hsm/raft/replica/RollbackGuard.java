@@ -12,13 +12,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -62,11 +60,7 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
     private final Map<String, Long> reportedNanos = new ConcurrentHashMap<>();
 
     /** @param replicas a live view */
-    RollbackGuard(
-            String self,
-            Collection<GroupReplica> replicas,
-            PeerMemory memory,
-            PeerChannels channels) {
+    RollbackGuard(String self, Collection<GroupReplica> replicas, PeerMemory memory, PeerChannels channels) {
         this.self = self;
         this.replicas = replicas;
         this.memory = memory;
@@ -112,7 +106,8 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
     /** A recovering replica has promised nothing, and knows nothing for certain. */
     private List<ReplicaHistory> sharedWith(String node) {
         return replicas.stream()
-                .filter(replica -> !replica.recovering() && replica.members().find(node).isPresent())
+                .filter(replica ->
+                        !replica.recovering() && replica.members().find(node).isPresent())
                 .map(replica -> new ReplicaHistory(replica, memory))
                 .toList();
     }
@@ -150,9 +145,10 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
                 case CONSISTENT -> {}
                 case ROLLED_BACK -> {
                     if (!memory.isForked(group)) {
-                        history.replica().health().distrust(
-                                "the data directory was rolled back: " + node + " remembers entries of " + group
-                                        + " that this node has lost");
+                        history.replica()
+                                .health()
+                                .distrust("the data directory was rolled back: " + node + " remembers entries of "
+                                        + group + " that this node has lost");
                     }
                 }
                 case FORKED -> {
@@ -175,8 +171,9 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
     /** One line for operators, if the group has stopped because its history has forked. */
     Optional<String> forkOf(GroupId group) {
         return memory.isForked(group)
-                ? Optional.of(group + " has stopped, because its nodes have acknowledged different changes after data"
-                        + " directories were rolled back; keep all data, and see \"Disk snapshots\" in docs/operate/disasters.md")
+                ? Optional.of(
+                        group + " has stopped, because its nodes have acknowledged different changes after data"
+                                + " directories were rolled back; keep all data, and see \"Disk snapshots\" in docs/operate/disasters.md")
                 : Optional.empty();
     }
 
@@ -214,7 +211,8 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
 
     private Optional<Status> refusal(RaftRpcRequestProto request) {
         return replica(ProtoUtils.toRaftGroupId(request.getRaftGroupId()))
-                .filter(replica -> abstains(replica) || awaitsReport(replica, request.getRequestorId().toStringUtf8()))
+                .filter(replica -> abstains(replica)
+                        || awaitsReport(replica, request.getRequestorId().toStringUtf8()))
                 .map(_ -> Status.FAILED_PRECONDITION.withDescription(UNCONFIRMED));
     }
 

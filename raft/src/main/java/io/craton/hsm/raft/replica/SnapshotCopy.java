@@ -1,13 +1,13 @@
 package io.craton.hsm.raft.replica;
 
-import io.craton.hsm.raft.storage.DamagedException;
-import java.util.Optional;
 import io.craton.hsm.raft.JournalException;
+import io.craton.hsm.raft.storage.DamagedException;
 import io.craton.hsm.raft.storage.Refounding;
 import io.craton.hsm.raft.storage.SnapshotCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Copies a new snapshot of one replica, for a backup. */
 record SnapshotCopy(GroupReplica replica) {
@@ -19,7 +19,8 @@ record SnapshotCopy(GroupReplica replica) {
         }
         Optional<String> damage = replica.health().damage();
         if (damage.isPresent()) {
-            throw new JournalException.Unavailable("the data of this node is damaged; ask another node: " + damage.get());
+            throw new JournalException.Unavailable(
+                    "the data of this node is damaged; ask another node: " + damage.get());
         }
         long end = System.nanoTime() + deadline.toNanos();
         replica.takeSnapshot(deadline);

@@ -25,7 +25,8 @@ import org.apache.ratis.util.ProtoUtils;
  *
  * @param removed called when a leader answers that this node is no longer a member
  */
-record VotingRpc(GrpcServicesImpl services, Recoveries recoveries, RollbackGuard guard, Runnable removed) implements GrpcServices {
+record VotingRpc(GrpcServicesImpl services, Recoveries recoveries, RollbackGuard guard, Runnable removed)
+        implements GrpcServices {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());

@@ -10,7 +10,6 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.Status;
 
 /**
  * Reads everything in the copy of a snapshot. The digests of its files are not enough, because they may have been

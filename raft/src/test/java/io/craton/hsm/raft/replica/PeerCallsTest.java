@@ -1,12 +1,11 @@
 package io.craton.hsm.raft.replica;
 
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import static io.craton.hsm.raft.replica.TestCluster.G1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.RenewableTls;
@@ -50,6 +49,7 @@ import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
@@ -413,7 +413,8 @@ class PeerCallsTest {
     /** Returns when the node has tried to reach the other member. */
     private static RaftNode start(RaftSettings settings) {
         RaftNode node = RaftNode.start(settings);
-        await().atMost(TestCluster.PATIENCE).until(() -> !node.guard().abstains(node.replica(G1).raftGroup()));
+        await().atMost(TestCluster.PATIENCE)
+                .until(() -> !node.guard().abstains(node.replica(G1).raftGroup()));
         return node;
     }
 
@@ -422,7 +423,10 @@ class PeerCallsTest {
                 stub.getChannel(),
                 HistoryCalls.EXCHANGE,
                 stub.getCallOptions(),
-                HistoryReportProto.newBuilder().setSender(CANDIDATE).setReceiver("n1").build());
+                HistoryReportProto.newBuilder()
+                        .setSender(CANDIDATE)
+                        .setReceiver("n1")
+                        .build());
     }
 
     /** Like a node, first reports its history. A caller that may not do so goes on, to get the answer to its call. */

@@ -38,7 +38,8 @@ class RolledBackNodeTest {
         for (String node : ALL) {
             try (Stream<Path> files = Files.walk(cluster.directory(node))) {
                 for (Path file : files.toList()) {
-                    Files.copy(file, copyOf(node).resolve(cluster.directory(node).relativize(file)));
+                    Files.copy(
+                            file, copyOf(node).resolve(cluster.directory(node).relativize(file)));
                 }
             }
         }
@@ -71,7 +72,8 @@ class RolledBackNodeTest {
 
     private void awaitFinding(String node, String words) {
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.node(node).storage().faults()).anyMatch(fault -> fault.contains("g1") && fault.contains(words)));
+                .untilAsserted(() -> assertThat(cluster.node(node).storage().faults())
+                        .anyMatch(fault -> fault.contains("g1") && fault.contains(words)));
     }
 
     private void assertNoLeader() {
@@ -91,7 +93,8 @@ class RolledBackNodeTest {
         cluster.stop("n2");
         RaftNode rebuilt = cluster.start("n2");
 
-        await().atMost(PATIENCE).until(() -> writer.isHeld(rebuilt) && !rebuilt.status(G1).recovering());
+        await().atMost(PATIENCE)
+                .until(() -> writer.isHeld(rebuilt) && !rebuilt.status(G1).recovering());
         assertThat(cluster.nodes()).allMatch(node -> node.storage().faults().isEmpty());
     }
 

@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.admin;
 
-import java.util.Optional;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.fault.Fault;
@@ -11,6 +10,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitStatus;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**

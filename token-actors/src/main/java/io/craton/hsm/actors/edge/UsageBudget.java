@@ -1,9 +1,5 @@
 package io.craton.hsm.actors.edge;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.craton.hsm.core.limit.StatefulSigning;
-import java.util.Set;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.token.TokenMessage;
@@ -16,12 +12,14 @@ import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.HeldUses;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.crypto.engine.UsableKey;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +27,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Enforces the usage limits of keys on this node. Each use comes from a block that the key's token has committed

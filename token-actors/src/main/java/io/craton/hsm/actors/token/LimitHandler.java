@@ -111,11 +111,14 @@ final class LimitHandler {
 
     private void statefulSigning(TokenMessage.StatefulSigning it) {
         writer.enqueue(
-                now -> decisions.setStatefulSigning(now, it.change().orElse(decisions.ledger(now).signsStatefully())),
+                now -> decisions.setStatefulSigning(
+                        now, it.change().orElse(decisions.ledger(now).signsStatefully())),
                 (now, decided) -> it.replyTo()
-                        .tell(decided.decision() instanceof Decision.Accepted<TokenEvent>
-                                ? new TokenReply.StatefulSigningIs(decisions.ledger(now).signsStatefully())
-                                : TokenActor.replyOf(decided.decision())));
+                        .tell(
+                                decided.decision() instanceof Decision.Accepted<TokenEvent>
+                                        ? new TokenReply.StatefulSigningIs(
+                                                decisions.ledger(now).signsStatefully())
+                                        : TokenActor.replyOf(decided.decision())));
     }
 
     private boolean dependsOnTheDay(TokenState state, TokenMessage.AboutLimits message) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.core.token.KeyStateDecisions;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.crypto.PinScheduler;
@@ -261,7 +260,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 enqueue(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
             case TokenMessage.ChangeKeyState it ->
                 changeKeyState(states -> states.change(it.key(), it.change(), it.liftsMillis()), it.replyTo());
-            case TokenMessage.RepeatKeyState it -> changeKeyState(states -> states.repeat(it.key(), it.change()), it.replyTo());
+            case TokenMessage.RepeatKeyState it ->
+                changeKeyState(states -> states.repeat(it.key(), it.change()), it.replyTo());
             case TokenMessage.Duplicate it ->
                 enqueue(
                         now -> KeyStateDecisions.duplicate(now, it.object(), it.isBackup()),
@@ -306,7 +306,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     /** Even a change that is already recorded is answered only when no lease holder can ignore it. */
-    private void changeKeyState(Function<KeyStateDecisions, Decision<TokenEvent>> decide, ActorRef<TokenReply> replyTo) {
+    private void changeKeyState(
+            Function<KeyStateDecisions, Decision<TokenEvent>> decide, ActorRef<TokenReply> replyTo) {
         enqueue(
                 now -> decide.apply(reader.keyStates(now)),
                 (now, decided) -> whenSafe(now, true, () -> replyTo.tell(replyOf(decided.decision()))));

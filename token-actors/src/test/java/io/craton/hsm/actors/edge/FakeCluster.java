@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.edge;
 
-import java.util.concurrent.TimeUnit;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.HsmNode;
@@ -51,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -1,8 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import static io.craton.hsm.core.admin.AdminOperation.BACKUP_EXPIRE;
-import static io.craton.hsm.core.admin.AdminOperation.BACKUP_CREATE;
-import static io.craton.hsm.core.admin.AdminOperation.BACKUP_SCHEDULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_GRANT;
@@ -12,6 +9,9 @@ import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_UNGRANT;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.ATTESTATION_KEY_CERTIFY;
 import static io.craton.hsm.core.admin.AdminOperation.ATTESTATION_KEY_CSR;
+import static io.craton.hsm.core.admin.AdminOperation.BACKUP_CREATE;
+import static io.craton.hsm.core.admin.AdminOperation.BACKUP_EXPIRE;
+import static io.craton.hsm.core.admin.AdminOperation.BACKUP_SCHEDULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.BREAK_GLASS_ROTATE;
 import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_PROTECT;
 import static io.craton.hsm.core.admin.AdminOperation.GROUP_TRANSFER_LEADERSHIP;

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
-import io.craton.hsm.ops.backup.BackupSchedule;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.BackupName;
+import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.BackupStore;
 import io.craton.hsm.ops.backup.Backups;
@@ -69,7 +69,8 @@ final class BackupResource {
             @Nullable Integer intervalSeconds,
             @Nullable Integer offsetSeconds,
             @Nullable Integer keepCount,
-            @Nullable Integer keepDays) implements Route.OnRecord {
+            @Nullable Integer keepDays)
+            implements Route.OnRecord {
         /** @throws IllegalArgumentException if a value is out of range */
         BackupSchedule appliedTo(BackupSchedule now) {
             return new BackupSchedule(
@@ -120,7 +121,9 @@ final class BackupResource {
                                 AdminOperation.BACKUP_SCHEDULE_SET,
                                 ScheduleRequest.class,
                                 Schedule.class,
-                                call -> checked(call.request()).then(request -> run(service -> RouteResult.of(view(service, service.change(request::appliedTo))))))
+                                call -> checked(call.request())
+                                        .then(request -> run(service ->
+                                                RouteResult.of(view(service, service.change(request::appliedTo))))))
                         .describedBy(call -> checked(call.request()).then(this::describeSchedule)));
     }
 

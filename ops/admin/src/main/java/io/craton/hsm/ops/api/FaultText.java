@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.limit.StatefulSigning;
 
 /**
  * What a token's fault means to an operator, and what to do next. For applications, see docs/reference/errors.md.

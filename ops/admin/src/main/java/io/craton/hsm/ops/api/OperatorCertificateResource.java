@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -251,9 +250,7 @@ final class OperatorCertificateResource {
 
     private static RouteResult<CertificateRevocation> revocation(ApiCall<RevocationRequest> call) {
         String given = call.request().serial();
-        String serial = given == null
-                ? ""
-                : CertificateRevocation.serialOf(given);
+        String serial = given == null ? "" : CertificateRevocation.serialOf(given);
         if (!OperatorId.isName(call.request().name()) || (given != null && !CertificateRevocation.isSerial(serial))) {
             return RouteResult.refused(
                     ProblemKind.MALFORMED_REQUEST, "The name is invalid, or the serial number is not hexadecimal.");

@@ -37,7 +37,9 @@ final class StatefulSigningResource {
                                         call,
                                         token -> (isOn ? "Allow" : "Stop") + " signing with the HSS and XMSS keys of "
                                                 + token.name()
-                                                + (isOn ? "; a node started from a disk snapshot can make them forgeable" : "")))));
+                                                + (isOn
+                                                        ? "; a node started from a disk snapshot can make them forgeable"
+                                                        : "")))));
     }
 
     private static RouteResult<Boolean> wanted(StatefulSigningRequest request) {

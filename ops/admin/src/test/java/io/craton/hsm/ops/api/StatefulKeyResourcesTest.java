@@ -60,9 +60,12 @@ class StatefulKeyResourcesTest {
         Map<String, String> subject = Map.of("subject", "CN=boot");
         assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_CSR, key, subject)))
                 .contains("craton-admin token stateful-signing on");
-        assertThat(KeyFixture.refusal(keys.asSecurityOfficer(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, Map.of("enabled", true))))
+        assertThat(KeyFixture.refusal(
+                        keys.asSecurityOfficer(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, Map.of("enabled", true))))
                 .contains("can forge", "acceptRisk");
-        assertThat(done(keys.call(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, "", Map.of())).path("enabled").asBoolean(true))
+        assertThat(done(keys.call(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, "", Map.of()))
+                        .path("enabled")
+                        .asBoolean(true))
                 .isFalse();
 
         keys.allowStatefulSigning();

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cli;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,13 +69,19 @@ final class BackupCommands {
         @Option(names = "--interval-seconds", paramLabel = "N", description = "Time between backups; 0 for none.")
         private @Nullable Integer intervalSeconds;
 
-        @Option(names = "--offset-seconds", paramLabel = "N", description = "Shift the backups from multiples of the interval, in UTC.")
+        @Option(
+                names = "--offset-seconds",
+                paramLabel = "N",
+                description = "Shift the backups from multiples of the interval, in UTC.")
         private @Nullable Integer offsetSeconds;
 
         @Option(names = "--keep-count", paramLabel = "N", description = "Keep the newest N intact backups.")
         private @Nullable Integer keepCount;
 
-        @Option(names = "--keep-days", paramLabel = "DAYS", description = "Keep all backups of this many days. If both are 0, none is deleted.")
+        @Option(
+                names = "--keep-days",
+                paramLabel = "DAYS",
+                description = "Keep all backups of this many days. If both are 0, none is deleted.")
         private @Nullable Integer keepDays;
 
         @Override

@@ -47,7 +47,8 @@ public record BackupSchedule(boolean isStored, int intervalSeconds, int offsetSe
 
     /** @throws IllegalArgumentException with a sentence for operators */
     public BackupSchedule {
-        if (intervalSeconds != 0 && (intervalSeconds < MIN_INTERVAL_SECONDS || intervalSeconds > MAX_INTERVAL_SECONDS)) {
+        if (intervalSeconds != 0
+                && (intervalSeconds < MIN_INTERVAL_SECONDS || intervalSeconds > MAX_INTERVAL_SECONDS)) {
             throw new IllegalArgumentException("The interval must be " + MIN_INTERVAL_SECONDS + " to "
                     + MAX_INTERVAL_SECONDS + " seconds, or 0 for no scheduled backups.");
         }
@@ -61,11 +62,8 @@ public record BackupSchedule(boolean isStored, int intervalSeconds, int offsetSe
 
     static BackupSchedule of(BackupSettings file) {
         return new BackupSchedule(
-                false,
-                (int) file.interval().toSeconds(),
-                (int) file.offset().toSeconds(),
-                file.keepCount(),
-                (int) file.keepAge().toDays());
+                false, (int) file.interval().toSeconds(), (int) file.offset().toSeconds(), file.keepCount(), (int)
+                        file.keepAge().toDays());
     }
 
     public static AgreedJournal<BackupSchedule, Changed> journal(AgreedStates agreed) {
@@ -95,7 +93,8 @@ public record BackupSchedule(boolean isStored, int intervalSeconds, int offsetSe
 
     /** The start of the period that contains a time. Requires {@link #isOn}. */
     long periodMillis(long atMillis) {
-        return atMillis - Math.floorMod(atMillis - offsetSeconds * 1000L, interval().toMillis());
+        return atMillis
+                - Math.floorMod(atMillis - offsetSeconds * 1000L, interval().toMillis());
     }
 
     /** For example "a backup every 3600 s; keep the newest 24". */

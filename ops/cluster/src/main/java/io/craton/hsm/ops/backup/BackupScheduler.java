@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.backup;
 
-import java.util.function.UnaryOperator;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -16,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +47,8 @@ public final class BackupScheduler implements AutoCloseable {
     private record Ended(BackupRuns started, BackupRuns result) {}
 
     /** The replicated states that the scheduler follows. */
-    public record States(AgreedState<BackupSchedule, BackupSchedule.Changed> schedule, AgreedState<BackupRuns, Changed> runs) {}
+    public record States(
+            AgreedState<BackupSchedule, BackupSchedule.Changed> schedule, AgreedState<BackupRuns, Changed> runs) {}
 
     /**
      * @param state empty while this node rejoins the cluster, and until the cluster level enables it
@@ -85,7 +86,9 @@ public final class BackupScheduler implements AutoCloseable {
     /** The schedule with every change that was acknowledged before. */
     public BackupSchedule schedule() throws UnavailableException {
         Optional<States> states = state.get();
-        return states.isEmpty() ? knownSchedule() : adopt(states.get().schedule().read(TIMEOUT));
+        return states.isEmpty()
+                ? knownSchedule()
+                : adopt(states.get().schedule().read(TIMEOUT));
     }
 
     /**
@@ -95,7 +98,8 @@ public final class BackupScheduler implements AutoCloseable {
      */
     public BackupSchedule change(UnaryOperator<BackupSchedule> edit) throws UnavailableException {
         States states = state.get()
-                .orElseThrow(() -> new UnavailableException("this node is starting, or the cluster needs 'craton-admin cluster upgrade'"));
+                .orElseThrow(() -> new UnavailableException(
+                        "this node is starting, or the cluster needs 'craton-admin cluster upgrade'"));
         return adopt(states.schedule().change(TIMEOUT, current -> {
             BackupSchedule next = edit.apply(current.or(file)).stored();
             return new Change<>(next.equals(current) ? List.of() : List.of(new BackupSchedule.Changed(next)), next);
@@ -103,7 +107,10 @@ public final class BackupScheduler implements AutoCloseable {
     }
 
     private BackupSchedule adopt(BackupSchedule read) {
-        if (!read.equals(agreed) && read.isStored() && !file.equals(BackupSchedule.NONE) && !read.equals(file.stored())) {
+        if (!read.equals(agreed)
+                && read.isStored()
+                && !file.equals(BackupSchedule.NONE)
+                && !read.equals(file.stored())) {
             LOG.warn(
                     "the backup schedule in the configuration file is ignored, because the cluster has its own ({}); change it with 'craton-admin backup schedule'",
                     read.words());
@@ -122,7 +129,8 @@ public final class BackupScheduler implements AutoCloseable {
         BackupSchedule schedule = knownSchedule();
         return !schedule.isOn() || state.get().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Instant.ofEpochMilli(schedule.periodMillis(clock.millis())).plus(schedule.interval()));
+                : Optional.of(Instant.ofEpochMilli(schedule.periodMillis(clock.millis()))
+                        .plus(schedule.interval()));
     }
 
     private void poll() {
@@ -142,7 +150,9 @@ public final class BackupScheduler implements AutoCloseable {
     /** Imports the schedule of this node's file if the cluster has none. */
     private BackupSchedule follow(States states) throws UnavailableException {
         BackupSchedule schedule = adopt(states.schedule().follow(TIMEOUT));
-        return schedule.isStored() || schedule.equals(BackupSchedule.NONE) ? schedule : change(UnaryOperator.identity());
+        return schedule.isStored() || schedule.equals(BackupSchedule.NONE)
+                ? schedule
+                : change(UnaryOperator.identity());
     }
 
     private void step(AgreedState<BackupRuns, Changed> runs, BackupSchedule schedule) throws UnavailableException {
@@ -167,7 +177,8 @@ public final class BackupScheduler implements AutoCloseable {
         }
     }
 
-    private Optional<BackupRuns> claim(BackupSchedule schedule, BackupRuns current, Optional<String> settledKeys, long now) {
+    private Optional<BackupRuns> claim(
+            BackupSchedule schedule, BackupRuns current, Optional<String> settledKeys, long now) {
         String keys = settledKeys.orElse(current.keys());
         long period = schedule.periodMillis(now);
         return current.isDue(self, keys, period, schedule.interval(), now)

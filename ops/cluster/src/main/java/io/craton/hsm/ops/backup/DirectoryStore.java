@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.ops.config.BackupSettings;
-import java.nio.file.FileSystemException;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -36,7 +36,9 @@ record DirectoryStore(Path directory) implements BackupStore {
         } catch (FileSystemException e) {
             throw "Read-only file system".equals(e.getReason())
                     ? new IOException(
-                            directory + " is read-only for the node; under systemd, " + BackupSettings.sandboxAdvice(directory), e)
+                            directory + " is read-only for the node; under systemd, "
+                                    + BackupSettings.sandboxAdvice(directory),
+                            e)
                     : e;
         }
     }

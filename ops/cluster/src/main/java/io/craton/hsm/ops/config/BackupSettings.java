@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.config;
 
-import java.nio.file.Files;
-import java.util.List;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -81,7 +81,8 @@ public record BackupSettings(
 
     /** The next step if the sandbox of systemd makes a directory read-only. */
     public static String sandboxAdvice(Path directory) {
-        return "add ReadWritePaths=" + directory + " under [Service] with 'systemctl edit craton-hsm', and restart the node";
+        return "add ReadWritePaths=" + directory
+                + " under [Service] with 'systemctl edit craton-hsm', and restart the node";
     }
 
     static BackupSettings read(Section section, Path dataDirectory) {

@@ -11,7 +11,8 @@ class BackupScheduleTest {
 
     @Test
     void theFileAppliesOnlyUntilTheClusterHasASchedule() {
-        BackupSchedule turnedOff = BackupSchedule.decode(BackupSchedule.NONE.stored().encode());
+        BackupSchedule turnedOff =
+                BackupSchedule.decode(BackupSchedule.NONE.stored().encode());
 
         assertThat(BackupSchedule.decode(BackupSchedule.NONE.encode()).or(FILE)).isEqualTo(FILE);
         assertThat(turnedOff.or(FILE).isOn()).isFalse();

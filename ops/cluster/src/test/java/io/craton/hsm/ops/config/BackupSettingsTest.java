@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.config;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,10 @@ class BackupSettingsTest {
 
     @Test
     void namesTheNextStepForADirectoryOutsideTheSandboxOfTheService() throws ConfigurationException {
-        BackupSettings settings = new NodeFiles(directory).with("backup.directory", "nfs/hsm").load().backup();
+        BackupSettings settings = new NodeFiles(directory)
+                .with("backup.directory", "nfs/hsm")
+                .load()
+                .backup();
 
         assertThat(settings.directoryProblem(List.of())).isEmpty();
         assertThat(settings.directoryProblem(List.of(directory.resolve("nfs")))).isEmpty();

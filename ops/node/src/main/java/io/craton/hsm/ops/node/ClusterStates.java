@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
@@ -22,6 +21,7 @@ import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
+import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.ops.keyring.AgreedJournal;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;

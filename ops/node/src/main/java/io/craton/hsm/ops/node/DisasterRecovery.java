@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.node.restore.LaterChanges;
-import java.time.Instant;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.ops.backup.BackupException;
@@ -12,6 +10,7 @@ import io.craton.hsm.ops.config.NodeConfiguration.Member;
 import io.craton.hsm.ops.files.Directories;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.unseal.MemberFile;
+import io.craton.hsm.ops.node.restore.LaterChanges;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
@@ -21,6 +20,7 @@ import io.craton.hsm.raft.storage.Refounding.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 
 /**

@@ -111,7 +111,11 @@ final class ChaosCluster implements AutoCloseable {
         all().forEach(this::startNode);
         awaitServing();
         clients.prepare();
-        administer(1, 1, "security-officer", List.of("token", "stateful-signing", "on", "--yes", "--token", ChaosClients.Token.SHARED.name()));
+        administer(
+                1,
+                1,
+                "security-officer",
+                List.of("token", "stateful-signing", "on", "--yes", "--token", ChaosClients.Token.SHARED.name()));
     }
 
     private String lastLogLines() {

@@ -1,8 +1,7 @@
 package io.craton.hsm.ops.cluster;
 
-import static org.awaitility.Awaitility.await;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Repository;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -53,7 +53,13 @@ class BackupsIT {
             assertThat(directory.resolve("demo.backup"))
                     .hasSameBinaryContentAs(cluster.home()
                             .resolve("n1/data/backups")
-                            .resolve(admin.json("backup list").path("backups").valueStream().toList().getLast().path("name").asText()));
+                            .resolve(admin.json("backup list")
+                                    .path("backups")
+                                    .valueStream()
+                                    .toList()
+                                    .getLast()
+                                    .path("name")
+                                    .asText()));
             assertThat(cluster.log("n1"))
                     .doesNotContain(Files.readString(directory.resolve("demo.token.share-1"))
                             .strip());

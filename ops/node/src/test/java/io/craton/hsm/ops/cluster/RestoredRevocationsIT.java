@@ -24,18 +24,19 @@ class RestoredRevocationsIT {
             admin.doneWhenAvailable("key generate --type ec --label leaked" + token);
             admin.done("key generate --type aes --label destroyed" + token);
             admin.done("application create stolen");
-            admin.done("role grant auditor --provider certificate --name eve");
+            admin.done("operator grant auditor --provider certificate --name eve");
             admin.done("backup schedule --keep-count 7");
             Path backup = Path.of(admin.json("backup create").path("file").asText());
             admin.done("key compromise leaked --reason test --yes" + token);
             admin.done("key destroy destroyed --yes" + token);
             admin.done("application revoke stolen --yes");
-            admin.done("role revoke auditor --provider certificate --name eve");
+            admin.done("operator revoke auditor --provider certificate --name eve");
             admin.done("operator certificate revoke mallory --yes");
 
             cluster.craton("kill", "n1");
             Files.move(cluster.home().resolve("n1/data/raft"), cluster.home().resolve("n1/lost"));
-            String said = cluster.craton("restore", "--config", DisasterIT.configuration(cluster, "n1"), backup.toString());
+            String said =
+                    cluster.craton("restore", "--config", DisasterIT.configuration(cluster, "n1"), backup.toString());
             cluster.craton("start", "n1");
 
             assertThat(said).contains("key.compromise", "DestroyObject", "application.revoke", "role.revoke");
@@ -43,7 +44,7 @@ class RestoredRevocationsIT {
             assertThat(admin.done("key show leaked" + token)).containsIgnoringCase("compromised");
             assertThat(admin.done("key show destroyed" + token)).containsIgnoringCase("suspended");
             assertThat(admin.done("application show stolen")).containsIgnoringCase("revoked");
-            assertThat(admin.done("role list")).doesNotContain(" eve");
+            assertThat(admin.done("operator roles")).doesNotContain(" eve");
             assertThat(admin.done("operator certificate list")).contains("mallory");
             assertThat(admin.done("backup schedule")).contains("keep the newest 7");
             assertThat(cluster.home().resolve("n1/data/raft/revocations")).doesNotExist();

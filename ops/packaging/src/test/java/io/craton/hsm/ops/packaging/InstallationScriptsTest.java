@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.packaging;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,15 +89,25 @@ class InstallationScriptsTest {
                 offline_program() { cat "$5" "$7/log" "/proc/self/fd/${9#fd:}"; echo "$5"; }
                 """);
         Path secrets = Files.createDirectory(
-                root.resolve("private"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                root.resolve("private"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         for (String file : List.of("backup", "audit/log", "share")) {
             program("private/" + file, file + "\n");
         }
 
         List<String> said = Result.of(
-                        "bash", root + "/bin/craton-hsm", "restore", "--check", secrets + "/backup",
-                        "--audit-log=" + secrets + "/audit", "--unseal-file", secrets + "/share")
-                .succeeds().out().lines().toList();
+                        "bash",
+                        root + "/bin/craton-hsm",
+                        "restore",
+                        "--check",
+                        secrets + "/backup",
+                        "--audit-log=" + secrets + "/audit",
+                        "--unseal-file",
+                        secrets + "/share")
+                .succeeds()
+                .out()
+                .lines()
+                .toList();
 
         assertThat(said).startsWith("backup", "audit/log", "share");
         assertThat(Path.of(said.getLast())).hasFileName("backup").doesNotExist();
@@ -109,7 +119,9 @@ class InstallationScriptsTest {
         program("run/systemd/system/craton-hsm.service", "ProtectSystem=strict\nReadWritePaths=-/key\n");
         program("run/systemd/system/craton-hsm.service.d/override.conf", "[Service]\nReadWritePaths=/mnt/a /mnt/b");
 
-        assertThat(Result.of("bash", root + "/bin/craton-hsm", "node", "--check").succeeds().out())
+        assertThat(Result.of("bash", root + "/bin/craton-hsm", "node", "--check")
+                        .succeeds()
+                        .out())
                 .contains("/var/lib/craton-hsm /key /mnt/a /mnt/b");
     }
 

@@ -27,8 +27,9 @@ public final class LaterChanges {
     private static final String BY_HAND = "Keys that were compromised or destroyed, and applications and operators"
             + " that were revoked, may be usable again. Revoke them again before applications connect.";
 
-    private static final Comparator<AuditRecord> ORDER =
-            Comparator.comparing(AuditRecord::time).thenComparing(AuditRecord::node).thenComparingLong(AuditRecord::sequence);
+    private static final Comparator<AuditRecord> ORDER = Comparator.comparing(AuditRecord::time)
+            .thenComparing(AuditRecord::node)
+            .thenComparingLong(AuditRecord::sequence);
 
     private final Instant backup;
     private final NavigableSet<AuditRecord> listed = new TreeSet<>(ORDER);
@@ -50,9 +51,15 @@ public final class LaterChanges {
     }
 
     private static boolean isChange(AuditRecord record) {
-        return record.succeeded()
+        // A revocation that may have been made is repeated.
+        return (record.succeeded()
+                        || (record.hasUnknownOutcome()
+                                && !Revocation.madeBy(record).isEmpty()))
                 && AdminOperation.named(record.operation())
-                        .map(operation -> isRelevant(record) || (operation.supportsApproval() && operation != AdminOperation.TOKEN_SESSION_OPEN && operation != AdminOperation.BACKUP_CREATE))
+                        .map(operation -> isRelevant(record)
+                                || (operation.supportsApproval()
+                                        && operation != AdminOperation.TOKEN_SESSION_OPEN
+                                        && operation != AdminOperation.BACKUP_CREATE))
                         .orElseGet(() -> record.changesToken() && !isOfSession(record));
     }
 
@@ -62,7 +69,8 @@ public final class LaterChanges {
     }
 
     private static boolean isRelevant(AuditRecord record) {
-        return !Revocation.madeBy(record).isEmpty() || !Revocation.liftedBy(record, true).isEmpty();
+        return !Revocation.madeBy(record).isEmpty()
+                || !Revocation.liftedBy(record, true).isEmpty();
     }
 
     private void add(AuditRecord record) {
@@ -91,10 +99,14 @@ public final class LaterChanges {
     /** The lines that tell the operator what the restore undoes, and what it cannot know. */
     public List<String> report() {
         if (logs.isEmpty()) {
-            return List.of("warning: without an audit log (--audit-log), the changes after the backup are unknown. " + BY_HAND);
+            return List.of("warning: without an audit log (--audit-log), the changes after the backup are unknown. "
+                    + BY_HAND);
         }
         List<String> lines = new ArrayList<>();
-        lines.add(listed.isEmpty() ? "The audit logs have no change after the backup." : "Changes after the backup. The first start repeats those with *, and suspends destroyed keys; the others are lost:");
+        lines.add(
+                listed.isEmpty()
+                        ? "The audit logs have no change after the backup."
+                        : "Changes after the backup. The first start repeats those with *, and suspends destroyed keys; the others are lost:");
         listed.forEach(record -> lines.add(describe(record)));
         if (isListCut) {
             lines.add("  Only the first " + MAX_LISTED + " changes are listed.");

@@ -4,7 +4,6 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.settings.Assignee;
@@ -100,15 +99,17 @@ public record PendingRevocations(
             for (Map.Entry<Revocation, Instant> each : pending.entrySet()) {
                 repeatPatiently(each.getKey(), each.getValue());
             }
-            if (!trail.writeAsNode(Act.of("RepeatRevocations", Act.detail("count", pending.size())), AuditEntry.SUCCESS)) {
+            if (!trail.writeAsNode(
+                    Act.of("RepeatRevocations", Act.detail("count", pending.size())), AuditEntry.SUCCESS)) {
                 throw new IOException("the audit log cannot be written");
             }
             Files.delete(file);
             LOG.info("repeated {} revocations from the audit logs of the old cluster", pending.size());
         } catch (IOException | UnavailableException | RuntimeException e) {
             throw new IOException(
-                    "cannot repeat the revocations made after the backup: " + e.getMessage() + "; start the node again, or move "
-                            + file + " away and make the changes that it lists yourself",
+                    "cannot repeat the revocations made after the backup: " + e.getMessage()
+                            + "; start the node again, or move " + file
+                            + " away and make the changes that it lists yourself",
                     e);
         }
     }
@@ -167,9 +168,12 @@ public record PendingRevocations(
         if (!operators.certificates().isEnabled()) {
             throw new UnavailableException("the cluster has no registry of operator certificates yet");
         }
-        boolean isStored = operators.certificates().change(registry -> registry.hasRoomFor(revocation)
-                ? new AgreedState.Change<CertificateEvent, Boolean>(List.of(new CertificateEvent.Revoked(revocation)), true)
-                : new AgreedState.Change<CertificateEvent, Boolean>(List.of(), false));
+        boolean isStored = operators
+                .certificates()
+                .change(registry -> registry.hasRoomFor(revocation)
+                        ? new AgreedState.Change<CertificateEvent, Boolean>(
+                                List.of(new CertificateEvent.Revoked(revocation)), true)
+                        : new AgreedState.Change<CertificateEvent, Boolean>(List.of(), false));
         if (!isStored) {
             throw new IllegalStateException("there is no room to revoke the certificates of " + revocation.name());
         }
@@ -183,7 +187,11 @@ public record PendingRevocations(
                 ? new Assignee(it.provider(), Assignee.Kind.OPERATOR, it.operator())
                 : now.group(it.provider(), it.group());
         return now.rolesOf(assignee).contains(it.role())
-                ? now.withRoles(assignee, now.rolesOf(assignee).stream().filter(role -> role != it.role()).collect(Collectors.toSet()))
+                ? now.withRoles(
+                        assignee,
+                        now.rolesOf(assignee).stream()
+                                .filter(role -> role != it.role())
+                                .collect(Collectors.toSet()))
                 : now;
     }
 }

@@ -1,14 +1,13 @@
 package io.craton.hsm.ops.node.restore;
 
-import io.craton.hsm.auth.certificate.CertificateRevocation;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.ops.audit.format.AuditRecord;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A change that took access away, as the audit log has it. */
@@ -28,7 +27,7 @@ sealed interface Revocation {
     record OfProvider(String name) implements Revocation {}
 
     /**
-     * What a successful record has revoked. A destroyed key is only suspended, because getting it back may be the
+     * What a record has revoked. A destroyed key is only suspended, because getting it back may be the
      * reason for the restore.
      */
     static List<Revocation> madeBy(AuditRecord record) {
@@ -43,11 +42,15 @@ sealed interface Revocation {
             case KEY_COMPROMISE -> keys(record, "objects", KeyState.COMPROMISED);
             case APPLICATION_REVOKE -> List.of(new OfApplication(name, false));
             case APPLICATION_DELETE -> List.of(new OfApplication(name, true));
-            case APPLICATION_UNGRANT -> List.of(new OfGrant(name, details.path("grant").asText()));
+            case APPLICATION_UNGRANT ->
+                List.of(new OfGrant(name, details.path("grant").asText()));
             case OPERATOR_CERTIFICATE_REVOKE ->
-                List.of(new OfCertificate(name, CertificateRevocation.serialOf(details.path("serial").asText())));
+                List.of(new OfCertificate(
+                        name,
+                        CertificateRevocation.serialOf(details.path("serial").asText())));
             case ROLE_REVOKE -> roles(details);
-            case PROVIDER_REMOVE -> List.of(new OfProvider(details.path("provider").asText()));
+            case PROVIDER_REMOVE ->
+                List.of(new OfProvider(details.path("provider").asText()));
             case null, default -> List.of();
         };
     }
@@ -62,18 +65,23 @@ sealed interface Revocation {
         String name = details.path("name").asText();
         return switch (AdminOperation.named(record.operation()).orElse(null)) {
             case KEY_ACTIVATE -> keys(record, "objects", KeyState.SUSPENDED);
-            case APPLICATION_GRANT -> List.of(new OfGrant(name, details.path("grant").asText()));
+            case APPLICATION_GRANT ->
+                List.of(new OfGrant(name, details.path("grant").asText()));
             case ROLE_GRANT -> roles(details);
             case APPLICATION_CREATE ->
                 isInBackup ? List.of(new OfApplication(name, false), new OfApplication(name, true)) : List.of();
             case OPERATOR_CERTIFICATE_CREATE -> isInBackup ? List.of(new OfCertificate(name, "")) : List.of();
-            case PROVIDER_SET -> isInBackup ? List.of(new OfProvider(details.path("provider").asText())) : List.of();
+            case PROVIDER_SET ->
+                isInBackup ? List.of(new OfProvider(details.path("provider").asText())) : List.of();
             case null, default -> List.of();
         };
     }
 
     private static List<Revocation> keys(AuditRecord record, String detail, KeyState to) {
-        return tokenObjects(record.details().path(detail).asText())
+        // Without an answer, a record has only the key that the operator named.
+        return tokenObjects(record.details()
+                        .path(detail)
+                        .asText(record.details().path("key").asText()))
                 .<Revocation>map(key -> new OfKey(record.slot(), key, to))
                 .toList();
     }

@@ -31,7 +31,11 @@ class LaterChangesTest {
 
     private void record(int minutes, String result, String operation, Act.Detail... details) {
         ChainHead.Added added = head.add(new AuditEntry(
-                BACKUP.plusSeconds(60L * minutes), new Actor.Person("certificate:sam", ""), Act.of(operation, details), result, ""));
+                BACKUP.plusSeconds(60L * minutes),
+                new Actor.Person("certificate:sam", ""),
+                Act.of(operation, details),
+                result,
+                ""));
         head = added.head();
         log.append(new String(added.line(), StandardCharsets.UTF_8)).append('\n');
     }
@@ -63,6 +67,7 @@ class LaterChangesTest {
         record(7, "APPROVAL_PENDING", "application.revoke", detail("name", "spared"));
         done(8, "role.revoke", detail("provider", "ldap"), detail("name", "eve"), detail("roles", List.of("auditor")));
         done(9, "operator-certificate.revoke", detail("name", "eve"), detail("serial", "0A:FF"));
+        record(9, AuditEntry.UNKNOWN, "key.deactivate", detail("slot", "2"), detail("key", "12"));
         done(10, "SetPIN", detail("slot", 1));
         done(11, "Sign", detail("slot", 1));
 
@@ -75,7 +80,8 @@ class LaterChangesTest {
                         new Revocation.OfKey(1, new ObjectHandle(10), KeyState.SUSPENDED),
                         new Revocation.OfApplication("stolen", true),
                         new Revocation.OfRole("ldap", "", "eve", Role.AUDITOR),
-                        new Revocation.OfCertificate("eve", "aff"));
+                        new Revocation.OfCertificate("eve", "aff"),
+                        new Revocation.OfKey(2, new ObjectHandle(12), KeyState.DEACTIVATED));
         assertThat(String.join("\n", changes.report()))
                 .contains("* 2026-03-20T12:01:00Z key.compromise", "  2026-03-20T12:10:00Z SetPIN")
                 .doesNotContain("renewed", "spared", "Sign");
