@@ -24,7 +24,8 @@ cluster:
   name: ""
   # Cannot be changed after the cluster was created.
   tokenGroups: 3
-  slots: 4
+  # The most tokens that can be created. Empty slots cost nothing.
+  slots: 256
 
 # The DNS domain of the Kubernetes cluster.
 clusterDomain: cluster.local

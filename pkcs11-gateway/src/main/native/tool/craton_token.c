@@ -82,8 +82,12 @@ static struct choice choose(CK_FUNCTION_LIST *functions, const struct arguments 
     struct choice choice = {0};
     pad_label(arguments->label, label);
     check(functions->C_GetSlotList(CK_FALSE, slots, &count), "C_GetSlotList");
+    CK_TOKEN_INFO info;
+    /* The list has only the first empty slot. */
+    if (arguments->has_slot && count < MAX_SLOTS && functions->C_GetTokenInfo(arguments->slot, &info) == CKR_OK) {
+        slots[count++] = arguments->slot;
+    }
     for (CK_ULONG i = 0; i < count; i++) {
-        CK_TOKEN_INFO info;
         if (functions->C_GetTokenInfo(slots[i], &info) != CKR_OK) {
             silent++;
             continue;

@@ -3,7 +3,7 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.ResourceLimits;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.Arrays;
 
 /**

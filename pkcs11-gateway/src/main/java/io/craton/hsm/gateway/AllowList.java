@@ -3,7 +3,7 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.application.ResourceLimits;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +74,7 @@ public record Application(String name, Set<String> users, Set<String> groups, Sl
                 "",
                 credentials,
                 List.of(),
-                AccessPolicy.unrestricted(slots.bits()),
+                AccessPolicy.unrestricted(slots),
                 ResourceLimits.DEFAULT,
                 false,
                 author);

@@ -1,6 +1,6 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 
 /** What a connection proves about its process. The {@link AllowList} decides which application that is. */
 sealed interface ClientIdentity {

@@ -5,7 +5,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.request.RequestDispatcher;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.gateway.request.WireResult;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.MalformedFrameException;

@@ -1,6 +1,7 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  */
 final class IssuedSlots {
     private static final String PREFIX = "slot-";
-    private static final Pattern UNIT = Pattern.compile(PREFIX + "([0-9]|[1-5][0-9]|6[0-3])");
+    private static final Pattern UNIT = Pattern.compile(PREFIX + "(0|[1-9][0-9]{0,2})");
 
     private IssuedSlots() {}
 
@@ -31,7 +32,7 @@ final class IssuedSlots {
 
     private static Optional<Integer> slot(String unit) {
         Matcher matcher = UNIT.matcher(unit);
-        return matcher.matches() ? Optional.of(Integer.valueOf(matcher.group(1))) : Optional.empty();
+        return matcher.matches() ? Optional.of(Integer.valueOf(matcher.group(1))).filter(it -> it < SlotId.MAX_SLOTS) : Optional.empty();
     }
 
     private static List<String> units(X509Certificate certificate) throws SSLPeerUnverifiedException {

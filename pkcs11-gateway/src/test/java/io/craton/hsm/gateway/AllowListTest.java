@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.ApplicationCommand;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class AllowListTest {
         Registered named =
                 Registered.imported(new Application("web", Set.of("bob"), Set.of(), SlotSet.of(List.of(0, 2))));
         assertThat(name(named, ALICE)).isEqualTo(REFUSED);
-        assertThat(admission(named, WEB).policy()).isEqualTo(AccessPolicy.unrestricted(0b101));
+        assertThat(admission(named, WEB).policy()).isEqualTo(AccessPolicy.unrestricted(SlotSet.of(List.of(0, 2))));
         assertThat(admission(named, WEB).issued()).isEqualTo(FIRST);
         assertThat(name(Registered.imported(), WEB)).isEqualTo(REFUSED);
     }

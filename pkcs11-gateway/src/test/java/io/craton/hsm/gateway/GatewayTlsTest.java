@@ -9,7 +9,7 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.gateway.GatewayClient.Identity;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;

@@ -82,6 +82,11 @@ public interface Consensus {
      */
     List<Object> history(String persistenceId);
 
+    /** Whether the local replica has ever stored an event of {@code persistenceId}. Blocks on disk I/O. */
+    default boolean isWritten(String persistenceId) {
+        return !history(persistenceId).isEmpty();
+    }
+
     String journalPluginId();
 
     String snapshotPluginId();

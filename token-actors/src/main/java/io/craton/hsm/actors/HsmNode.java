@@ -1,5 +1,7 @@
 package io.craton.hsm.actors;
 
+import io.craton.hsm.actors.token.TokenDirectory;
+import io.craton.hsm.actors.token.TokenBehavior;
 import io.craton.hsm.actors.access.ApplicationTraffic;
 import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.actors.admin.ClusterAdmin;
@@ -18,7 +20,6 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.token.EndedSessions;
 import io.craton.hsm.actors.token.LoginSecretService;
-import io.craton.hsm.actors.token.TokenActor;
 import io.craton.hsm.actors.token.TokenEnvironment;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.usage.KeyUseCollector;
@@ -98,6 +99,7 @@ public final class HsmNode implements AutoCloseable {
                 () -> crypto.state().isOperational() && !dispatcher.isClosed() && !system.isEnding();
         EndedSessions endedSessions = new EndedSessions(consensus);
         LoginSecretService loginSecrets = new LoginSecretService(system, consensus, clusterKey, secrets);
+        TokenDirectory directory = new TokenDirectory(consensus, slots);
         TokenEnvironment environment = new TokenEnvironment(
                 consensus,
                 crypto,
@@ -106,6 +108,7 @@ public final class HsmNode implements AutoCloseable {
                 endedSessions,
                 loginSecrets,
                 memory,
+                directory,
                 system.settings()::names,
                 system.actorsNamed(Edge.ACTOR_NAME),
                 system::keyPolicy,
@@ -118,13 +121,14 @@ public final class HsmNode implements AutoCloseable {
                 consensus,
                 IntStream.rangeClosed(1, consensus.tokenGroups()).boxed().collect(Collectors.toUnmodifiableSet()),
                 TokenMessage.class,
-                (slot, tenure, _) -> TokenActor.create(environment, slot, groupOf(slot, consensus), tenure),
+                new TokenBehavior(environment),
                 RouterLimits.DEFAULT);
-        loginSecrets.start(new TokenClient(consensus, shards.router()));
+        TokenClient tokens = new TokenClient(consensus, shards.router(), directory);
+        loginSecrets.start(tokens);
         Edge edge = Edge.start(
                 system,
                 consensus,
-                shards.router(),
+                tokens,
                 crypto,
                 clusterKey,
                 dispatcher,
@@ -155,7 +159,7 @@ public final class HsmNode implements AutoCloseable {
     public ClusterAdmin startAdmin(NodeSystem system, Consensus consensus, NodeFacts facts, Clock clock) {
         return ClusterAdmin.start(
                 system,
-                new TokenClient(consensus, shards.router()),
+                edge.tokens(),
                 edge.service().slots(),
                 edge.newPins(),
                 level,
@@ -170,12 +174,12 @@ public final class HsmNode implements AutoCloseable {
 
     /** Reads and writes whole tokens, for their backups. */
     public WholeTokens wholeTokens() {
-        return new WholeTokens(new TokenClient(consensus, shards.router()), consensus, loginSecrets);
+        return new WholeTokens(edge.tokens(), consensus, loginSecrets);
     }
 
     /** Erases the login secrets that no token needs, without waiting for the next interval. Blocks. */
     public void eraseLoginSecrets() {
-        loginSecrets.eraseUnneeded(new TokenClient(consensus, shards.router()));
+        loginSecrets.eraseUnneeded(edge.tokens());
     }
 
     public HsmService service() {

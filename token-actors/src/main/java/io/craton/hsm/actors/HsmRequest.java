@@ -1,5 +1,6 @@
 package io.craton.hsm.actors;
 
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -41,8 +42,12 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     // Tokens
 
-    /** Lists the token of every slot, in slot order. Refused if any token does not answer. */
-    record ListTokens() implements HsmRequest<List<TokenView>> {}
+    /** The tokens in the granted slots among {@code slots}, and the first empty one of these, ordered by slot. */
+    record ListTokens(SlotSet slots) implements HsmRequest<List<TokenView>> {
+        public ListTokens() {
+            this(SlotSet.ALL);
+        }
+    }
 
     record GetToken(SlotId slot) implements HsmRequest<TokenView> {}
 

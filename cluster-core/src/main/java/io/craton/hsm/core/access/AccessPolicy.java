@@ -1,5 +1,6 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
@@ -12,17 +13,17 @@ public final class AccessPolicy {
     /** The policy of a new or revoked application. */
     public static final AccessPolicy NONE = new AccessPolicy(List.of(), Rates.UNLIMITED);
 
-    public static final AccessPolicy UNRESTRICTED = unrestricted(Grant.ALL_SLOTS);
+    public static final AccessPolicy UNRESTRICTED = unrestricted(SlotSet.ALL);
 
     private final List<Grant> grants;
     private final Rates rates;
-    private final long slots;
+    private final SlotSet slots;
 
     /** The slots in which every object is granted, whatever the operation. */
-    private final long openSlots;
+    private final SlotSet openSlots;
 
     /** The slots in which every operation is granted on every object. */
-    private final long unrestrictedSlots;
+    private final SlotSet unrestrictedSlots;
 
     /** @throws IllegalArgumentException if there are more than {@link #MAX_GRANTS} different grants */
     public AccessPolicy(List<Grant> grants, Rates rates) {
@@ -31,24 +32,24 @@ public final class AccessPolicy {
             throw new IllegalArgumentException("an application can have at most " + MAX_GRANTS + " grants");
         }
         this.rates = rates;
-        this.slots = grants.stream().mapToLong(Grant::slots).reduce(0, (a, b) -> a | b);
-        long any = 0;
-        long every = Grant.ALL_SLOTS;
+        this.slots = grants.stream().map(Grant::slots).reduce(SlotSet.NONE, SlotSet::or);
+        SlotSet any = SlotSet.NONE;
+        SlotSet every = SlotSet.ALL;
         for (Right right : Right.values()) {
-            long granted = grants.stream()
+            SlotSet granted = grants.stream()
                     .filter(grant -> grant.keys().isEmpty() && grant.rights().contains(right))
-                    .mapToLong(Grant::slots)
-                    .reduce(0, (a, b) -> a | b);
-            any |= granted;
-            every &= granted;
+                    .map(Grant::slots)
+                    .reduce(SlotSet.NONE, SlotSet::or);
+            any = any.or(granted);
+            every = every.and(granted);
         }
         this.openSlots = any;
         this.unrestrictedSlots = every;
     }
 
     /** All operations on all objects of these slots, without a rate limit. */
-    public static AccessPolicy unrestricted(long slots) {
-        return slots == 0 ? NONE : new AccessPolicy(List.of(Grant.everything(slots)), Rates.UNLIMITED);
+    public static AccessPolicy unrestricted(SlotSet slots) {
+        return slots.isEmpty() ? NONE : new AccessPolicy(List.of(Grant.everything(slots)), Rates.UNLIMITED);
     }
 
     public List<Grant> grants() {
@@ -59,28 +60,28 @@ public final class AccessPolicy {
         return rates;
     }
 
-    /** The slots that the application sees, in the form of {@link Grant#slots}. */
-    public long slots() {
+    /** The slots that the application sees. */
+    public SlotSet slots() {
         return slots;
     }
 
     public boolean sees(SlotId slot) {
-        return Grant.has(slots, slot);
+        return slots.has(slot);
     }
 
     /** Whether no object of the slot is hidden. */
     public boolean seesAllObjects(SlotId slot) {
-        return Grant.has(openSlots, slot);
+        return openSlots.has(slot);
     }
 
     /** Whether this policy refuses nothing at all. */
     public boolean isUnrestricted() {
-        return unrestrictedSlots == Grant.ALL_SLOTS && rates.isUnlimited();
+        return unrestrictedSlots.isAll() && rates.isUnlimited();
     }
 
     /** Whether the grants refuse nothing in the slot. */
     public boolean isUnrestricted(SlotId slot) {
-        return Grant.has(unrestrictedSlots, slot);
+        return unrestrictedSlots.has(slot);
     }
 
     /** Whether a grant permits the operation on a token object. */

@@ -1,27 +1,24 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Permits operations on the token objects of some slots. Grants with the same meaning are equal.
  *
- * @param slots bit {@code n} is slot {@code n}; or {@link #ALL_SLOTS}
  * @param keys the conditions that an object must all meet; empty for all objects
  */
-public record Grant(long slots, List<KeyCondition> keys, Set<Right> rights) {
-    public static final long ALL_SLOTS = -1;
+public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
     public static final int MAX_CONDITIONS = 8;
 
     public Grant {
-        if (slots == 0 || rights.isEmpty()) {
+        if (slots.isEmpty() || rights.isEmpty()) {
             throw new IllegalArgumentException("a grant needs a slot and an operation");
         }
         if (keys.size() > MAX_CONDITIONS
@@ -37,20 +34,8 @@ public record Grant(long slots, List<KeyCondition> keys, Set<Right> rights) {
     }
 
     /** All operations on all objects of these slots. */
-    public static Grant everything(long slots) {
+    public static Grant everything(SlotSet slots) {
         return new Grant(slots, List.of(), EnumSet.allOf(Right.class));
-    }
-
-    /** @throws IllegalArgumentException if a number is not that of a slot */
-    public static long slotBits(Collection<Integer> slots) {
-        long bits = 0;
-        for (int slot : slots) {
-            if (slot < 0 || slot >= Long.SIZE) {
-                throw new IllegalArgumentException("a slot must be from 0 to " + (Long.SIZE - 1) + ", not " + slot);
-            }
-            bits |= 1L << slot;
-        }
-        return bits;
     }
 
     /**
@@ -73,15 +58,8 @@ public record Grant(long slots, List<KeyCondition> keys, Set<Right> rights) {
         return GrantText.describe(this);
     }
 
-    public List<Integer> slotNumbers() {
-        return IntStream.range(0, Long.SIZE)
-                .filter(slot -> (slots >>> slot & 1) != 0)
-                .boxed()
-                .toList();
-    }
-
     public boolean covers(SlotId slot) {
-        return has(slots, slot);
+        return slots.has(slot);
     }
 
     /** Whether this grant applies to a token object. */
@@ -95,9 +73,5 @@ public record Grant(long slots, List<KeyCondition> keys, Set<Right> rights) {
             }
         }
         return true;
-    }
-
-    static boolean has(long slots, SlotId slot) {
-        return slot.value() < Long.SIZE ? (slots >>> slot.value() & 1) != 0 : slots == ALL_SLOTS;
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ final class GrantText {
 
     static Grant parse(String text) {
         Map<String, String> fields = fields(text);
-        long slots = slots(fields.remove("slot"));
+        SlotSet slots = slots(fields.remove("slot"));
         String allow = fields.remove("allow");
         String keys = fields.remove("keys");
         if (keys == null ? fields.isEmpty() : !keys.equals(ALL) || !fields.isEmpty()) {
@@ -40,7 +41,7 @@ final class GrantText {
     }
 
     static String format(Grant grant) {
-        String slots = grant.slots() == Grant.ALL_SLOTS ? ALL : String.join(",", slotNumbers(grant));
+        String slots = grant.slots().isAll() ? ALL : String.join(",", slotNumbers(grant));
         String keys = grant.keys().isEmpty()
                 ? "keys=" + ALL
                 : grant.keys().stream()
@@ -65,7 +66,7 @@ final class GrantText {
             parts.add("act as security officer");
         }
         List<String> slots = slotNumbers(grant);
-        String where = grant.slots() == Grant.ALL_SLOTS
+        String where = grant.slots().isAll()
                 ? "all slots"
                 : (slots.size() == 1 ? "slot " : "slots ") + listed(slots);
         String words = String.join(" and ", parts) + " in " + where;
@@ -93,19 +94,19 @@ final class GrantText {
         return fields;
     }
 
-    private static long slots(@Nullable String text) {
+    private static SlotSet slots(@Nullable String text) {
         if (ALL.equals(text)) {
-            return Grant.ALL_SLOTS;
+            return SlotSet.ALL;
         }
         List<String> numbers = text == null ? List.of("") : List.of(text.split(",", -1));
         if (!numbers.stream().allMatch(number -> number.matches("[0-9]{1,3}"))) {
             throw new IllegalArgumentException("a grant needs slot=all or slot numbers, such as: " + EXAMPLE);
         }
-        return Grant.slotBits(numbers.stream().map(Integer::valueOf).toList());
+        return SlotSet.of(numbers.stream().map(Integer::valueOf).toList());
     }
 
     private static List<String> slotNumbers(Grant grant) {
-        return grant.slotNumbers().stream().map(String::valueOf).toList();
+        return grant.slots().numbers().stream().map(String::valueOf).toList();
     }
 
     private static String quoted(String value) {

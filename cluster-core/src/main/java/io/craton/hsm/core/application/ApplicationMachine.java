@@ -1,5 +1,6 @@
 package io.craton.hsm.core.application;
 
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -221,7 +222,7 @@ public final class ApplicationMachine {
     }
 
     private static boolean isForSameKeys(Grant one, Grant other) {
-        return one.slots() == other.slots() && one.keys().equals(other.keys());
+        return one.slots().equals(other.slots()) && one.keys().equals(other.keys());
     }
 
     private Decision withdraw(SlotId slot) {
@@ -229,10 +230,8 @@ public final class ApplicationMachine {
         for (RegisteredApplication application : registry.applications()) {
             List<Grant> grants = new ArrayList<>();
             for (Grant grant : application.policy().grants()) {
-                long slots = grant.slots() == Grant.ALL_SLOTS || !grant.covers(slot)
-                        ? grant.slots()
-                        : grant.slots() & ~(1L << slot.value());
-                if (slots != 0) {
+                SlotSet slots = grant.slots().isAll() ? grant.slots() : grant.slots().without(slot);
+                if (!slots.isEmpty()) {
                     grants.add(new Grant(slots, grant.keys(), grant.rights()));
                 }
             }

@@ -30,7 +30,7 @@ public record RegisteredApplication(
     public RegisteredApplication {
         credentials = List.copyOf(credentials);
         blocked = List.copyOf(blocked);
-        if (name.isEmpty() || (revoked && !(credentials.isEmpty() && policy.slots() == 0))) {
+        if (name.isEmpty() || (revoked && !(credentials.isEmpty() && policy.slots().isEmpty()))) {
             throw new IllegalArgumentException("an application has a name, and no access once it is revoked");
         }
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.residency;
 
+import java.util.function.Supplier;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -18,11 +19,16 @@ import org.pcollections.PMap;
  * answer, but only calls from before the move. A pure function.
  */
 public final class ResidencyMachine {
-    private final List<SlotId> slots;
+    private final Supplier<List<SlotId>> slots;
 
     /** @param slots the slots in which an application can have sessions */
     public ResidencyMachine(List<SlotId> slots) {
-        this.slots = List.copyOf(slots);
+        this(() -> slots);
+    }
+
+    /** @param slots supplies the slots that are known to have tokens; {@link Event.TokenFound} adds the others */
+    public ResidencyMachine(Supplier<List<SlotId>> slots) {
+        this.slots = slots;
     }
 
     /** An event for an application on this node. */
@@ -81,6 +87,9 @@ public final class ResidencyMachine {
 
         /** The request was refused or not answered. */
         record Unanswered(String residency, SlotId slot) implements Answered {}
+
+        /** A leader has named a slot with a token, after the application's move was announced to the known ones. */
+        record TokenFound(String residency, SlotId slot, long moves) implements Event {}
 
         /** The application does not have the session any more. */
         record Ended(SessionHandle session) implements Event {}
@@ -145,7 +154,7 @@ public final class ResidencyMachine {
             case Event.Asking(String name, SlotId slot) ->
                 unchanged(Residency.begin(name, false).knownIn(slot));
             case Event.Answered it -> tooLate(absent, it);
-            case Event.Sought _, Event.Ended _, Event.Stopped _, Event.Left _ -> unchanged(absent);
+            case Event.Sought _, Event.TokenFound _, Event.Ended _, Event.Stopped _, Event.Left _ -> unchanged(absent);
         };
     }
 
@@ -162,6 +171,7 @@ public final class ResidencyMachine {
             case Event.Opened it -> opened(here, it);
             case Event.Confirmed it -> confirmed(here, it);
             case Event.Listed it -> unchanged(listed(here, it.slot(), it.moves(), it.all()));
+            case Event.TokenFound it -> found(here, it);
             case Event.Unanswered _ -> unchanged(here);
             case Event.Ended(SessionHandle session) -> ended(here, session);
             case Event.Stopped(SessionHandle session, Copy copy) ->
@@ -217,13 +227,20 @@ public final class ResidencyMachine {
         }
         List<Effect> effects = new ArrayList<>(List.of(first));
         Residency next = here.announced(moves);
-        for (SlotId slot : slots) {
+        for (SlotId slot : slots.get()) {
             if (!here.knowsAll(slot, moves)) {
                 next = next.knownIn(slot);
                 effects.add(new Effect.Announce(slot, here.name(), moves));
             }
         }
         return new Transition(next, List.copyOf(effects));
+    }
+
+    private static Transition found(Residency here, Event.TokenFound it) {
+        return here.name().equals(it.residency()) && !here.knowsAll(it.slot(), it.moves())
+                ? new Transition(
+                        here.knownIn(it.slot()), List.of(new Effect.Announce(it.slot(), here.name(), it.moves())))
+                : unchanged(here);
     }
 
     private static Residency listed(Residency here, SlotId slot, long moves, List<SessionHandle> all) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.id.SlotSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -31,7 +32,7 @@ class GrantTest {
     @CsvSource(delimiter = '|', textBlock = """
             slot=0 label=web | slot=0 label=web allow=use | Use keys with label "web" in slot 0
             allow=create,use label=web-* slot=2,0 | slot=0,2 label=web-* allow=use,create | Use and create keys with label starting with "web-" in slots 0 and 2
-            slot=63 label="a ""b"" ü=" | slot=63 label="a ""b"" ü=" allow=use | Use keys with label "a "b" ü=" in slot 63
+            slot=255 label="a ""b"" ü=" | slot=255 label="a ""b"" ü=" allow=use | Use keys with label "a "b" ü=" in slot 255
             slot=1 id=0A1B* allow=destroy | slot=1 id=0a1b* allow=destroy | Destroy keys with ID starting with 0a1b in slot 1
             slot=1 sign=true key-type=ec class=private-key | slot=1 class=private-key key-type=ec sign=true allow=use | Use keys with class private-key, key type ec and sign true in slot 1
             slot=1 modulus-bits=2048 | slot=1 modulus-bits=2048 allow=use | Use keys with modulus bits 2048 in slot 1
@@ -49,7 +50,7 @@ class GrantTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             label=web | needs slot=all or slot numbers
-            slot=64 label=web | from 0 to 63
+            slot=256 label=web | from 0 to 255
             slot=0 | either keys=all
             slot=0 keys=all label=web | either keys=all
             slot=0 keys=some | either keys=all
@@ -107,8 +108,8 @@ class GrantTest {
     @Test
     void isUnrestrictedOnlyWithEverySlotAndOperationAndNoRate() {
         assertThat(AccessPolicy.UNRESTRICTED.isUnrestricted()).isTrue();
-        assertThat(AccessPolicy.unrestricted(2).isUnrestricted()).isFalse();
-        assertThat(AccessPolicy.unrestricted(2).isUnrestricted(SLOT)).isTrue();
+        assertThat(AccessPolicy.unrestricted(SlotSet.of(List.of(1))).isUnrestricted()).isFalse();
+        assertThat(AccessPolicy.unrestricted(SlotSet.of(List.of(1))).isUnrestricted(SLOT)).isTrue();
         assertThat(new AccessPolicy(AccessPolicy.UNRESTRICTED.grants(), new Rates(1, 0)).isUnrestricted())
                 .isFalse();
         assertThat(new AccessPolicy(List.of(Grant.parse("slot=all keys=all allow=use,create,destroy")), Rates.UNLIMITED)

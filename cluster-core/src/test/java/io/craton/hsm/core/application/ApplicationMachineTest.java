@@ -71,7 +71,7 @@ class ApplicationMachineTest {
     @Test
     void aNewApplicationHasNoAccess() {
         accept(create("web", "cn:web"));
-        assertThat(web().policy().slots()).isZero();
+        assertThat(web().policy().slots().numbers()).isEmpty();
         assertThat(web().changed()).isEqualTo(ANNE);
         assertRefused(create("web", "cn:other"), Reason.CONFLICT);
     }

@@ -99,6 +99,19 @@ class ResidencyMachineTest {
         assertThat(here().knowsAll(SECOND, 1)).isFalse();
     }
 
+    @Test
+    void announcesAMoveToATokenThatThisNodeDidNotKnowYet() {
+        SlotId created = new SlotId(200);
+        arrive();
+        afterConfirmed(1, SESSION);
+
+        assertThat(after(new Event.TokenFound("here", FIRST, 1))).isEmpty();
+        assertThat(after(new Event.TokenFound("earlier", created, 1))).isEmpty();
+        assertThat(after(new Event.TokenFound("here", created, 1)))
+                .containsExactly(new Effect.Announce(created, "here", 1));
+        assertThat(after(new Event.Left(false))).contains(new Effect.AnnounceEnd(created, "here", false));
+    }
+
     /** The application had no session on the token. A slow request from the previous node then opens one. */
     @Test
     void announcesAnApplicationToEachTokenOnceAfterEachMove() {

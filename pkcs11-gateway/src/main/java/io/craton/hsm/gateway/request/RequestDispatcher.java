@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
@@ -191,7 +192,7 @@ public final class RequestDispatcher {
 
     /** The stamp is read last, so that the reply to a change carries the new stamp. */
     private WireResult inSlot(Call call, long number, Function<SlotId, Outcome<Reply>> action) {
-        if (number < 0 || number >= hsm.slots() || !visible.has((int) number)) {
+        if (number < 0 || number >= hsm.slots() || !visible.has(new SlotId((int) number))) {
             return WireResult.refused(FaultCodes.codeOf(Fault.SLOT_ID_INVALID), NO_TOKEN);
         }
         SlotId slot = new SlotId((int) number);
@@ -233,6 +234,6 @@ public final class RequestDispatcher {
     }
 
     private boolean isVisible(SlotId slot) {
-        return slot.value() < hsm.slots() && visible.has(slot.value());
+        return slot.value() < hsm.slots() && visible.has(slot);
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
@@ -30,11 +31,8 @@ final class SlotRequests {
     }
 
     Outcome<Reply> list(Call call, SlotSet visible) {
-        return hsm.ask(call, new HsmRequest.ListTokens())
-                .map(tokens -> new Reply.SlotList(tokens.stream()
-                        .filter(token -> visible.has(token.slot().value()))
-                        .map(SlotRequests::entry)
-                        .toList()));
+        return hsm.ask(call, new HsmRequest.ListTokens(visible))
+                .map(tokens -> new Reply.SlotList(tokens.stream().map(SlotRequests::entry).toList()));
     }
 
     Outcome<Reply> token(Call call, SlotId slot) {

@@ -146,6 +146,11 @@ public final class JournalRouter implements Extension {
         }
     }
 
+    /** Whether the local replica has ever stored an event of the id. Blocks on disk I/O. */
+    public boolean isWritten(String persistenceId) {
+        return replica(persistenceId).store().head(persistenceId).last() > 0;
+    }
+
     /**
      * Reads a persistence id from the local replica: the latest snapshot, if any, followed by the later events in
      * order. The result may be stale, because the leader is not contacted. Blocks on disk I/O.

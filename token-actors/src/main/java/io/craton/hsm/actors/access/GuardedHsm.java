@@ -66,26 +66,13 @@ public final class GuardedHsm extends ForwardingHsm {
 
     private <R> Outcome<R> askRestricted(Call call, HsmRequest<R> request, ApplicationMeter meter) {
         try (request) {
-            Outcome<R> outcome = admit(call, Requirement.of(request), meter).flatMap(_ -> execute(call, request));
+            Outcome<R> outcome = admit(call, Requirement.of(request), meter).flatMap(_ -> next.ask(call, request));
             Optional<Denial> denial = call.access().denial();
             if (denial.isPresent()) {
                 (denial.get().isRateLimit() ? meter.throttled : meter.denied).increment();
             }
             return outcome;
         }
-    }
-
-    @SuppressWarnings("unchecked") // R is the result of ListTokens in that case.
-    private <R> Outcome<R> execute(Call call, HsmRequest<R> request) {
-        return request instanceof HsmRequest.ListTokens list
-                ? (Outcome<R>) next.ask(call, list).map(tokens -> granted(tokens, call))
-                : next.ask(call, request);
-    }
-
-    private static List<TokenView> granted(List<TokenView> tokens, Call call) {
-        return tokens.stream()
-                .filter(token -> call.access().policy().sees(token.slot()))
-                .toList();
     }
 
     private Outcome<Outcome.Unit> admit(Call call, Requirement needed, ApplicationMeter meter) {

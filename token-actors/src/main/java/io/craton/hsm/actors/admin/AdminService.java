@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
@@ -49,6 +50,9 @@ public interface AdminService {
      * @param force proceed even if the remaining nodes cannot tolerate a failure
      */
     MembersAnswer removeNode(String node, boolean force, Duration deadline);
+
+    /** The slots that may hold a token. Costs one question for each group, and starts no token actor. */
+    TokenSlots tokenSlots(long deadlineNanos);
 
     /** @return SLOT_ID_INVALID if there is no such slot; the same applies to the methods below */
     Outcome<TokenDescription> token(SlotId slot, long deadlineNanos);

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.edge.NewPinSealer;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -224,6 +225,11 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             case Outcome.Done<Outcome.Unit> _ -> new DrainAnswer.Done();
             case Outcome.Refused<Outcome.Unit>(Fault fault) -> new DrainAnswer.Failed(fault);
         };
+    }
+
+    @Override
+    public TokenSlots tokenSlots(long deadlineNanos) {
+        return tokens.slots(deadlineNanos);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.edge.NewPinSealer;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.token.TokenMessage;
@@ -34,6 +35,10 @@ final class TokenAdminService implements TokenManager {
         this.tokens = tokens;
         this.slots = slots;
         this.level = level;
+    }
+
+    TokenSlots slots(long deadlineNanos) {
+        return tokens.slots(deadlineNanos);
     }
 
     Outcome<TokenDescription> describe(SlotId slot, long deadlineNanos) {

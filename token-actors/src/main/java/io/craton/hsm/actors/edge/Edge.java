@@ -100,7 +100,7 @@ public final class Edge implements AutoCloseable {
     public static Edge start(
             NodeSystem system,
             Consensus consensus,
-            ShardRouter<TokenMessage> router,
+            TokenClient client,
             CryptoModule crypto,
             ClusterKey clusterKey,
             CryptoDispatcher dispatcher,
@@ -116,7 +116,6 @@ public final class Edge implements AutoCloseable {
         List<EdgeToken> tokens = IntStream.range(0, slots)
                 .mapToObj(slot -> new EdgeToken(new SlotId(slot), transit, memory))
                 .toList();
-        TokenClient client = new TokenClient(consensus, router);
         Residencies residencies = new Residencies(
                 client, tokens, kept, new ReceiptKeys(crypto, kept, level), consensus.self(), incarnation);
         SessionRegistry registry = new SessionRegistry(client, tokens, residencies);
@@ -192,7 +191,7 @@ public final class Edge implements AutoCloseable {
                 keyUses,
                 new RotationService(
                         client, new SuccessorFactory(factory, placement, crypto, dispatcher, transit), slots, level),
-                new ResealingService(consensus, client, registry, clusterKey, slots));
+                new ResealingService(consensus, client, registry, clusterKey));
     }
 
     private static BiConsumer<Duration, Runnable> timer(NodeSystem system) {
@@ -211,6 +210,10 @@ public final class Edge implements AutoCloseable {
         byte[] name = new byte[INCARNATION_BYTES];
         crypto.random(name);
         return HexFormat.of().formatHex(name);
+    }
+
+    public TokenClient tokens() {
+        return client;
     }
 
     public RotationService rotation() {

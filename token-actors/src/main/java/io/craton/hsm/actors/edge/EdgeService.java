@@ -157,7 +157,7 @@ final class EdgeService implements HsmService {
                 data.end(call, r.session(), r.operationNumber(), operation -> operation.finishVerify(r.signature()));
             case HsmRequest.CancelOperation r -> data.cancel(call, r.session(), r.operationNumber());
 
-            case HsmRequest.ListTokens _ -> sessions.views(call);
+            case HsmRequest.ListTokens r -> sessions.views(call, r.slots());
             case HsmRequest.GetToken r -> sessions.view(call, r.slot());
             case HsmRequest.InitToken r -> sessions.initToken(call, r.slot(), r.soPin(), r.label());
             case HsmRequest.InitPin r -> sessions.initPin(call, r.session(), r.pin());

@@ -86,7 +86,9 @@ final class LeaseKeeper {
     CompletableFuture<?> release() {
         closed = true;
         held.forEach(EdgeToken::close);
+        List<SlotId> used = tokens.slotsKnownHere();
         return CompletableFuture.allOf(held.stream()
+                .filter(token -> used.contains(token.slot()))
                 .map(token -> ask(token, RELEASE_TIMEOUT)
                         .thenCompose(reply -> reply instanceof TokenReply.Renewed(long term, long _, long grant)
                                 ? giveBack(token.slot(), term, grant, RELEASE_TIMEOUT)

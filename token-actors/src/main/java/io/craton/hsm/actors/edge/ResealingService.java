@@ -31,15 +31,13 @@ public final class ResealingService {
     private final TokenClient tokens;
     private final SessionRegistry registry;
     private final Resealer seals;
-    private final int slots;
 
     ResealingService(
-            Consensus consensus, TokenClient tokens, SessionRegistry registry, ClusterKey clusterKey, int slots) {
+            Consensus consensus, TokenClient tokens, SessionRegistry registry, ClusterKey clusterKey) {
         this.consensus = consensus;
         this.tokens = tokens;
         this.registry = registry;
         this.seals = new Resealer(clusterKey);
-        this.slots = slots;
     }
 
     /**
@@ -54,7 +52,7 @@ public final class ResealingService {
                 .toList();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         long left = 0;
-        for (SlotId slot : slotsOf(group)) {
+        for (SlotId slot : tokens.directory().written(group)) {
             TokenReply reply = tokens.ask(
                     slot,
                     deadline,
@@ -80,7 +78,7 @@ public final class ResealingService {
      * @return the number of objects still under a former key
      */
     public long sessions(int group, Collection<String> journals) {
-        slotsOf(group).forEach(slot -> registry.token(slot).sealAgain());
+        tokens.directory().slotsOf(group).forEach(slot -> registry.token(slot).sealAgain());
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (Map.Entry<SessionHandle, ApplicationId> left :
                 registry.residencies().elsewhere().entrySet()) {
@@ -106,12 +104,5 @@ public final class ResealingService {
             }
         }
         return left;
-    }
-
-    private List<SlotId> slotsOf(int group) {
-        return IntStream.range(0, slots)
-                .mapToObj(SlotId::new)
-                .filter(slot -> HsmNode.groupOf(slot, consensus) == group)
-                .toList();
     }
 }

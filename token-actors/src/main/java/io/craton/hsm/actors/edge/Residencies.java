@@ -58,8 +58,8 @@ final class Residencies implements EdgeSession.Host {
 
     private final ObjectOwners owners = new ObjectOwners(residencies, sessions);
 
-    /** The result of an event: the copy that was started, if any, and the notifications to send. */
-    private record Decided(Optional<EdgeSession> started, List<Effect.OnToken> notices) {}
+    /** The result of an event: the copy that was started, if any, the notifications to send, and a move that they announce. */
+    private record Decided(Optional<EdgeSession> started, List<Effect.OnToken> notices, Optional<Residency> moved) {}
 
     Residencies(
             TokenClient tokens,
@@ -75,7 +75,7 @@ final class Residencies implements EdgeSession.Host {
         this.self = self;
         this.incarnation = incarnation;
         this.machine =
-                new ResidencyMachine(edgeTokens.stream().map(EdgeToken::slot).toList());
+                new ResidencyMachine(tokens::slotsKnownHere);
     }
 
     /** Sets the actor that starts session actors. Called once, before the first session. */
@@ -176,7 +176,7 @@ final class Residencies implements EdgeSession.Host {
      */
     void ended(ApplicationId application) {
         if (!residencies.containsKey(application)) {
-            edgeTokens.forEach(token -> asking(application, token.slot()));
+            tokens.slotsKnownHere().forEach(slot -> asking(application, slot));
         }
         happened(application, new Event.Left(true));
     }
@@ -189,7 +189,17 @@ final class Residencies implements EdgeSession.Host {
     Optional<EdgeSession> happened(ApplicationId application, Event event) {
         Decided decided = decide(application, event);
         decided.notices().forEach(notice -> tell(application, notice));
+        decided.moved().ifPresent(here -> announceToNewTokens(application, here, decided.notices()));
         return decided.started();
+    }
+
+    /** This node's replicas may not have the latest tokens yet, in which the application can have sessions too. */
+    private void announceToNewTokens(ApplicationId application, Residency here, List<Effect.OnToken> sent) {
+        tokens.findSlots(slot -> {
+            if (!sent.contains(new Effect.Announce(slot, here.name(), here.announcedAt()))) {
+                var _ = happened(application, new Event.TokenFound(here.name(), slot, here.announcedAt()));
+            }
+        });
     }
 
     /** Synchronized so that copies start and stop in the order of the decisions. */
@@ -220,7 +230,9 @@ final class Residencies implements EdgeSession.Host {
                 case Effect.OnToken notice -> notices.add(notice);
             }
         }
-        return new Decided(started, notices);
+        Optional<Residency> moved = of(application)
+                .filter(here -> before instanceof Residency earlier && here.announcedAt() > earlier.announcedAt());
+        return new Decided(started, notices, moved);
     }
 
     private EdgeSession host(ApplicationId application, SessionHandle handle, Residency.Copy copy, boolean isTakeOver) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
@@ -64,6 +65,11 @@ public final class RotationService {
 
     public int slots() {
         return slots;
+    }
+
+    /** The slots that may hold a token. Blocks until the deadline at most. */
+    public TokenSlots tokenSlots(long deadlineNanos) {
+        return tokens.slots(deadlineNanos);
     }
 
     /** Generates the successor of the current version {@code key}, and returns all versions. */

@@ -1,5 +1,8 @@
 package io.craton.hsm.actors.edge;
 
+import java.util.stream.Stream;
+import io.craton.hsm.actors.TokenSlots;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.SessionView;
 import io.craton.hsm.actors.TokenView;
@@ -75,22 +78,42 @@ final class SessionService {
         this.level = level;
     }
 
-    /** Queries all slots in parallel. Fails if any does not answer, because a missing slot would look unplugged. */
-    Outcome<List<TokenView>> views(Call call) {
-        return views(call.deadlineNanos(), question(call));
+    /**
+     * The tokens that the application sees, and the first empty slot, for {@code C_InitToken}. Fails if any token does
+     * not answer, because a missing slot would look unplugged.
+     */
+    Outcome<List<TokenView>> views(Call call, SlotSet wanted) {
+        SlotSet seen = wanted.and(call.access().policy().slots());
+        TokenSlots used = tokens.slots(call.deadlineNanos());
+        Stream<SlotId> asked = Stream.concat(
+                used.found().stream().filter(seen::has),
+                used.others(slots).filter(seen::has).limit(1));
+        return views(used, asked.sorted(), call.deadlineNanos(), question(call)).map(views -> {
+            Optional<TokenView> empty =
+                    views.stream().filter(view -> !view.initialized()).findFirst();
+            return views.stream()
+                    .filter(view -> view.initialized() || empty.equals(Optional.of(view)))
+                    .toList();
+        });
     }
 
-    /** The views that are not specific to an application. */
+    /** The views of all tokens that are not specific to an application. */
     Outcome<List<TokenView>> views(long deadlineNanos) {
-        return views(deadlineNanos, TokenMessage.View::new);
+        TokenSlots used = tokens.slots(deadlineNanos);
+        return views(used, used.found().stream(), deadlineNanos, TokenMessage.View::new);
     }
 
-    private Outcome<List<TokenView>> views(long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> question) {
-        List<CompletionStage<TokenReply>> asked = new ArrayList<>(slots);
-        for (int slot = 0; slot < slots; slot++) {
-            asked.add(tokens.askLater(new SlotId(slot), deadlineNanos, question));
+    private Outcome<List<TokenView>> views(
+            TokenSlots used,
+            Stream<SlotId> wanted,
+            long deadlineNanos,
+            Function<ActorRef<TokenReply>, TokenMessage> question) {
+        if (!used.isComplete()) {
+            return Outcome.refused(tokens.noAnswerFault(used.silent().getFirst()));
         }
-        List<TokenView> views = new ArrayList<>(slots);
+        List<CompletionStage<TokenReply>> asked = wanted.map(slot -> tokens.askLater(slot, deadlineNanos, question))
+                .toList();
+        List<TokenView> views = new ArrayList<>();
         for (CompletionStage<TokenReply> reply : asked) {
             switch (view(tokens.answer(reply, deadlineNanos))) {
                 case Outcome.Done<TokenView>(TokenView view) -> views.add(view);
@@ -344,6 +367,7 @@ final class SessionService {
             case TokenReply.Answer(Result result) -> Outcome.done(result);
             case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
             case TokenReply.Repeated _,
+                    TokenReply.Slots _,
                     TokenReply.Viewed _,
                     TokenReply.Found _,
                     TokenReply.LeasedSearch _,

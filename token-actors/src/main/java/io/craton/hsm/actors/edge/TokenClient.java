@@ -1,5 +1,13 @@
 package io.craton.hsm.actors.edge;
 
+import java.util.stream.IntStream;
+import java.util.function.Consumer;
+import java.util.TreeMap;
+import java.util.Map;
+import java.util.List;
+import java.util.ArrayList;
+import io.craton.hsm.actors.token.TokenDirectory;
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.shard.NoMajorityException;
@@ -39,10 +47,69 @@ public final class TokenClient {
 
     private final Consensus consensus;
     private final ShardRouter<TokenMessage> router;
+    private final TokenDirectory directory;
 
-    public TokenClient(Consensus consensus, ShardRouter<TokenMessage> router) {
+    public TokenClient(Consensus consensus, ShardRouter<TokenMessage> router, TokenDirectory directory) {
         this.consensus = consensus;
         this.router = router;
+        this.directory = directory;
+    }
+
+    TokenDirectory directory() {
+        return directory;
+    }
+
+    /** Asks the leader of each group once. Blocks until all have answered, or until the deadline. */
+    public TokenSlots slots(long deadlineNanos) {
+        Map<SlotId, CompletionStage<TokenReply>> asked = new TreeMap<>();
+        firstSlots().forEach(first -> asked.put(first, askLater(first, deadlineNanos, TokenMessage.ListSlots::new)));
+        List<SlotId> found = new ArrayList<>();
+        List<SlotId> silent = new ArrayList<>();
+        asked.forEach((first, reply) -> {
+            if (answer(reply, deadlineNanos) instanceof TokenReply.Slots(List<SlotId> slots)) {
+                found.addAll(slots);
+            } else {
+                List<SlotId> known = slotsKnownHere(HsmNode.groupOf(first, consensus));
+                silent.addAll(known.isEmpty() ? List.of(first) : known);
+            }
+        });
+        return new TokenSlots(found, silent);
+    }
+
+    /** Passes on the slots that may hold a token, whenever the leader of their group answers. Does not block. */
+    void findSlots(Consumer<SlotId> found) {
+        for (SlotId first : firstSlots()) {
+            var _ = askUntilAnswered(first, TokenMessage.ListSlots::new).thenAccept(reply -> {
+                if (reply instanceof TokenReply.Slots(List<SlotId> slots)) {
+                    slots.forEach(found);
+                }
+            });
+        }
+    }
+
+    /** The slots that have had a token according to this node's replicas, which may be behind or unreadable. */
+    List<SlotId> slotsKnownHere() {
+        return IntStream.rangeClosed(1, consensus.tokenGroups())
+                .boxed()
+                .flatMap(group -> slotsKnownHere(group).stream())
+                .toList();
+    }
+
+    private List<SlotId> slotsKnownHere(int group) {
+        try {
+            return directory.written(group);
+        } catch (RuntimeException e) {
+            LOG.debug("cannot read the replica of group {}: {}", group, e.toString());
+            return List.of();
+        }
+    }
+
+    /** One slot of each group that has any, to address the group's leader. */
+    private List<SlotId> firstSlots() {
+        return IntStream.rangeClosed(1, consensus.tokenGroups())
+                .boxed()
+                .flatMap(group -> directory.slotsOf(group).stream().limit(1))
+                .toList();
     }
 
     CompletionStage<TokenReply> askLater(

@@ -121,6 +121,9 @@ final class ShardGuardian<T extends ClusterMessage> extends AbstractBehavior<Sha
         }
         if (leadership.isEmpty()) {
             refuse(payload, consensus.leader(group));
+        } else if (behavior.answerForGroup(
+                messageType.cast(payload), group, leadership.get().term())) {
+            return;
         } else if (leavingSlots.contains(slot)) {
             refuse(payload, Optional.empty());
         } else {

@@ -10,4 +10,14 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 public interface SlotBehavior<T extends ClusterMessage> {
     /** @param guardian the context of the actor's parent; use only its system and log */
     Behavior<T> create(SlotId slot, Tenure tenure, ActorContext<ShardMessage> guardian);
+
+    /**
+     * Takes a message that concerns the whole group, and so starts no actor. Must not block.
+     *
+     * @param term the term in which this node leads the group
+     * @return false if the message is for the actor of its slot
+     */
+    default boolean answerForGroup(T message, int group, long term) {
+        return false;
+    }
 }

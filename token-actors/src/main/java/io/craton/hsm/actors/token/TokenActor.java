@@ -78,6 +78,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final SlotId slot;
     private final long term;
     private final long sinceNanos;
+    private final boolean isRestart;
     private final long startedNanos = System.nanoTime();
     private final ActorContext<TokenMessage> context;
     private final ObjectVault vault;
@@ -102,6 +103,9 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
      */
     private final List<SessionHandle> ended = new ArrayList<>();
 
+    /** Whether the last message was the periodic timer. The actor of an empty slot ends if the next one is too. */
+    private boolean isIdle;
+
     /** The actor of {@code slot}'s token in {@code group}. */
     public static Behavior<TokenMessage> create(TokenEnvironment environment, SlotId slot, int group, Tenure tenure) {
         return Behaviors.setup(context ->
@@ -125,6 +129,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         this.slot = slot;
         this.term = tenure.term();
         this.sinceNanos = tenure.sinceNanos();
+        this.isRestart = tenure.isRestart();
         this.context = context;
         LoginKeys loginKeys = environment.loginSecrets().keysOf(slot);
         this.vault = new ObjectVault(slot, environment.clusterKey(), loginKeys);
@@ -215,6 +220,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private void recovered(TokenState state) {
         memory = new MemoryAdmission(budgets, state, context.getSelf());
         forgetEnded();
+        // The last write of a failed predecessor may still be committed.
+        if (!isRestart) {
+            environment.directory().settled(state, term);
+        }
         revocations.begin(state.stamp());
         loginSecret.begin(state);
         limits.begin(state);
@@ -234,7 +243,14 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     private Effect<TokenEvent, TokenState> handle(TokenState state, TokenMessage message) {
+        boolean wasIdle = isIdle;
+        isIdle = message instanceof TokenMessage.Internal.FindOrphans;
         switch (message) {
+            case TokenMessage.Internal.FindOrphans _
+            when wasIdle && pending.isEmpty() && TokenDirectory.isEmpty(state) -> {
+                return Effect().stop();
+            }
+            case TokenMessage.ListSlots _ -> throw new IllegalStateException("the guardian answers this message");
             case TokenMessage.Asked it when loginSecret.isWaiting(state) -> reads.askAgain(it.replyTo());
             case TokenMessage.NeedsLoginSecret it ->
                 reads.whileLeading(now -> it.replyTo().tell(loginSecret.needs(now, it.digest())));
@@ -408,7 +424,9 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             }
             return Effect().none();
         }
+        environment.directory().writing(slot);
         return Effect().persist(events).thenRun(now -> {
+            environment.directory().settled(now, term);
             searches.written();
             vault.happened(events, now);
             pins.happened(now);

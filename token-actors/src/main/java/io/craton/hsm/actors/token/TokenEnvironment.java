@@ -33,6 +33,7 @@ public record TokenEnvironment(
         EndedSessions endedSessions,
         LoginSecretService loginSecrets,
         NodeMemory memory,
+        TokenDirectory directory,
         Supplier<List<String>> nodes,
         Function<String, ActorRef<EdgeMessage>> edges,
         Supplier<KeyPolicy> keyPolicy,

@@ -34,6 +34,9 @@ public sealed interface TokenMessage extends ClusterMessage {
     /** A change that needs neither a key nor a PIN and goes directly to the token's state machine. */
     record Change(TokenCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
 
+    /** Asks the leader of a group for {@link TokenReply.Slots}. It reaches no token actor. */
+    record ListSlots(ActorRef<TokenReply> replyTo) implements Asked {}
+
     record InitializeToken(Cause cause, Octets soPin, String label, ActorRef<TokenReply> replyTo) implements Asked {}
 
     /** See {@link TokenCommand.CreateToken}. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.DueRotation;
@@ -38,6 +39,9 @@ public sealed interface TokenReply extends ClusterMessage {
 
     /** @param first the reply to the earlier attempt that executed the request */
     record Repeated(TokenReply first) implements TokenReply {}
+
+    /** The slots of a group that may hold a token. */
+    record Slots(List<SlotId> slots) implements TokenReply {}
 
     record Viewed(TokenView view) implements TokenReply {}
 

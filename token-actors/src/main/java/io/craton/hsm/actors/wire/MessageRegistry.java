@@ -133,6 +133,8 @@ public final class MessageRegistry {
             new Entry(204, TokenMessage.ChangePin.class),
             new Entry(205, TokenMessage.ChangeAttributes.class),
             new Entry(206, TokenMessage.View.class),
+            new Entry(940, TokenMessage.ListSlots.class),
+            new Entry(941, TokenReply.Slots.class),
             new Entry(207, TokenMessage.FindObjects.class),
             new Entry(208, TokenMessage.ReadSession.class),
             new Entry(209, TokenMessage.LeaseObject.class),

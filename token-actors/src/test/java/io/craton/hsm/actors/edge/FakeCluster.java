@@ -70,7 +70,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 public final class FakeCluster implements AutoCloseable {
     public static final List<String> NODES = List.of("n1", "n2", "n3");
-    private static final int SLOTS = 64;
+    private static final int SLOTS = SlotId.MAX_SLOTS;
     private static final Duration START = Duration.ofSeconds(60);
     private static final int CRYPTO_THREADS = 4;
 
@@ -125,6 +125,11 @@ public final class FakeCluster implements AutoCloseable {
     /** Another cluster, of {@code n1} alone, in approved mode. */
     static FakeCluster inApprovedMode() {
         return new FakeCluster(List.of("n1"), MechanismPolicy.APPROVED, false);
+    }
+
+    /** Another cluster, of {@code n1} alone, whose slots are all empty. */
+    static FakeCluster ofOneNode() {
+        return new FakeCluster(List.of("n1"), MechanismPolicy.STANDARD, false);
     }
 
     /** Another cluster, whose n1 has a cryptographic module of its own: {@link #failModuleOfFirst}. */

@@ -258,6 +258,11 @@ public final class FakeConsensus {
         }
 
         @Override
+        public boolean isWritten(String persistenceId) {
+            return !replicaOf(node, persistenceId).isEmpty();
+        }
+
+        @Override
         public List<Object> history(String persistenceId) {
             Serialization serialization = serializationOf(node);
             return replicaOf(node, persistenceId).stream()

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.edge.RotationService;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -126,12 +127,18 @@ final class InventoryResource {
         InventoryRule.Limits limits = new InventoryRule.Limits(now, query.maxAgeDays(), query.unusedDays());
         List<InventoryPage.InventoryKey> keys = new ArrayList<>();
         List<Integer> unavailable = new ArrayList<>();
+        TokenSlots slots = service.tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 2);
         Position at = query.start();
         while (at.slot() < query.endSlot()
                 && keys.size() < query.limit()
                 && (at.equals(query.start()) || deadlineNanos - System.nanoTime() > TIMEOUT.toNanos())) {
             int slot = at.slot();
-            if (service.inventory(
+            if (slots.silent().contains(new SlotId(slot))) {
+                unavailable.add(slot);
+                at = Position.at(slot + 1);
+            } else if (!slots.found().contains(new SlotId(slot)) && (slots.isComplete() || query.endSlot() == service.slots())) {
+                at = Position.at(slot + 1);
+            } else if (service.inventory(
                             new SlotId(slot),
                             at.after(),
                             query.limit() - keys.size(),

@@ -221,7 +221,7 @@ public final class RegistryResource {
 
     private Grant inExistingSlots(Grant grant) {
         int slots = access.hsm().map(HsmService::slots).orElse(SlotId.MAX_SLOTS);
-        if (grant.slots() != Grant.ALL_SLOTS && grant.slotNumbers().getLast() >= slots) {
+        if (!grant.slots().isAll() && grant.slots().numbers().getLast() >= slots) {
             throw new IllegalArgumentException("the cluster has the slots 0 to " + (slots - 1));
         }
         return grant;
@@ -275,7 +275,7 @@ public final class RegistryResource {
                                         new OperatorApplication(
                                                 hsm, call.caller().id()),
                                         call.deadlineNanos())
-                                .evict(application, hsm.slots())))
+                                .evict(application)))
                 .orElse(false);
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
@@ -30,11 +31,13 @@ final class SessionEviction {
     }
 
     /** Returns whether every token has confirmed. The processes that a wildcard has admitted have other owners. */
-    boolean evict(RegisteredApplication application, int slots) {
+    boolean evict(RegisteredApplication application) {
         OwnerId owner = new Peer.Named(application.name(), "", application.generation()).owner();
-        boolean isComplete = true;
-        for (int slot = 0; slot < slots; slot++) {
-            isComplete &= evict(owner, new SlotId(slot));
+        // A group without a leader must leave time for the others.
+        TokenSlots slots = admin.tokenSlots(deadlineNanos - (deadlineNanos - System.nanoTime()) / 2);
+        boolean isComplete = slots.isComplete();
+        for (SlotId slot : slots.found()) {
+            isComplete &= evict(owner, slot);
         }
         return isComplete;
     }

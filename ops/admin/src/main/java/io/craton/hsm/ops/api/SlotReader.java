@@ -1,5 +1,9 @@
 package io.craton.hsm.ops.api;
 
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import java.util.Comparator;
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the leaders of tokens for their current state. Thread-safe. */
 final class SlotReader {
-    /** The total time allowed for listing all slots. */
+    /** The time allowed for finding the tokens, and again for reading them. */
     private static final long LIST_NANOS = 3_000_000_000L;
 
     private final NodeAccess node;
@@ -47,25 +51,40 @@ final class SlotReader {
         expect(slot, call, token -> label.equals(token.label()) && !Objects.equals(token.serial(), formerSerial));
     }
 
-    /** Queries all slots in parallel, so that unresponsive leaders cost only one timeout. */
+    /**
+     * The slots with tokens and the first empty slot, in order. Queries them in parallel, so that unresponsive leaders
+     * cost only one timeout.
+     */
     RouteResult<List<SlotView>> all(ApiCall<?> call) {
         return ServingNode.admin(
-                node,
-                admin -> ServingNode.hsm(node, hsm -> {
-                    long deadline = Math.min(call.deadlineNanos(), System.nanoTime() + LIST_NANOS);
-                    List<Future<SlotView>> responses = new ArrayList<>();
-                    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                        for (int i = 0; i < hsm.slots(); i++) {
-                            SlotId slot = new SlotId(i);
-                            responses.add(threads.submit(
-                                    () -> read(admin, slot, call, deadline) instanceof Outcome.Done<SlotView>(var view)
-                                            ? view
-                                            : SlotView.silent(slot.value())));
-                        }
-                    }
-                    return RouteResult.of(
-                            responses.stream().map(SlotReader::result).toList());
-                }));
+                node, admin -> ServingNode.hsm(node, hsm -> RouteResult.of(all(admin, hsm.slots(), call))));
+    }
+
+    private List<SlotView> all(AdminService admin, int slots, ApiCall<?> call) {
+        TokenSlots used = admin.tokenSlots(deadline(call));
+        long deadline = deadline(call);
+        Stream<SlotId> firstEmpty = used.others(slots).limit(used.isComplete() ? 1 : 0);
+        Stream<SlotView> asked = Stream.concat(used.found().stream(), firstEmpty)
+                .gather(Gatherers.mapConcurrent(
+                        slots,
+                        slot -> read(admin, slot, call, deadline) instanceof Outcome.Done<SlotView>(var view)
+                                ? view
+                                : SlotView.silent(slot.value())));
+        List<SlotView> views = Stream.concat(asked, used.silent().stream().map(slot -> SlotView.silent(slot.value())))
+                .sorted(Comparator.comparingInt(SlotView::slot))
+                .toList();
+        Optional<SlotView> empty = views.stream().filter(SlotReader::isEmpty).findFirst();
+        return views.stream()
+                .filter(view -> !isEmpty(view) || empty.equals(Optional.of(view)))
+                .toList();
+    }
+
+    private static long deadline(ApiCall<?> call) {
+        return Math.min(call.deadlineNanos(), System.nanoTime() + LIST_NANOS);
+    }
+
+    private static boolean isEmpty(SlotView view) {
+        return view.token() != null && !view.token().initialized();
     }
 
     private Outcome<SlotView> read(AdminService admin, SlotId slot, ApiCall<?> call, long deadlineNanos) {
@@ -76,16 +95,5 @@ final class SlotReader {
                         .inspect(slot, deadlineNanos)
                         .map(details -> SlotView.of(details.description(), Optional.of(details), grants, names))
                 : admin.token(slot, deadlineNanos).map(token -> SlotView.of(token, Optional.empty(), grants, names));
-    }
-
-    private static SlotView result(Future<SlotView> done) {
-        try {
-            return done.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("failed to query a slot", e.getCause());
-        }
     }
 }

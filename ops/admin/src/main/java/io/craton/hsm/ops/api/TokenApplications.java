@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 record TokenApplications(NodeAccess node) {
     SlotGrants grants(SlotId slot) {
         return new SlotGrants(
-                namesWith(grant -> grant.slots() != Grant.ALL_SLOTS && grant.covers(slot)),
-                namesWith(grant -> grant.slots() == Grant.ALL_SLOTS));
+                namesWith(grant -> !grant.slots().isAll() && grant.covers(slot)),
+                namesWith(grant -> grant.slots().isAll()));
     }
 
     private List<String> namesWith(Predicate<Grant> wanted) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.core.id.SlotId;
 import static io.craton.hsm.ops.api.ChangeSummary.quote;
 import static io.craton.hsm.ops.api.SlotResource.inSlot;
 
@@ -128,16 +129,33 @@ final class TokenResource {
         return validLength(Objects.requireNonNullElse(request.minPinLength(), TokenLimits.MIN_PIN_BYTES))
                 .then(_ -> slots.all(call))
                 .then(all -> TokenLabels.checkAll(request.label(), -1, all))
-                .then(all -> all.stream()
-                        .map(slot -> new TokenWords(slot.slot(), Objects.requireNonNull(slot.token())))
-                        .filter(slot -> !slot.token().initialized() && (wanted == null || wanted == slot.slot()))
-                        .findFirst()
-                        .map(RouteResult::of)
-                        .orElseGet(() -> RouteResult.refused(
-                                ProblemKind.CONFLICT,
-                                wanted == null
-                                        ? "All " + all.size() + " slots have a token. Delete one first."
-                                        : "Slot " + wanted + " does not exist or is not empty.")));
+                .then(all -> wanted == null ? firstEmpty(all) : empty(wanted, call));
+    }
+
+    private static RouteResult<TokenWords> firstEmpty(List<SlotView> all) {
+        return all.stream()
+                .map(slot -> new TokenWords(slot.slot(), Objects.requireNonNull(slot.token())))
+                .filter(slot -> !slot.token().initialized())
+                .findFirst()
+                .map(RouteResult::of)
+                .orElseGet(() -> RouteResult.refused(
+                        ProblemKind.CONFLICT,
+                        "All " + all.size() + " slots have a token. "
+                                + (all.size() < SlotId.MAX_SLOTS
+                                        ? "Remove the setting cluster.slots on every node to get more."
+                                        : "Let applications share a token through grants, or use another cluster.")));
+    }
+
+    private RouteResult<TokenWords> empty(int slot, ApiCall<?> call) {
+        RouteResult<TokenWords> refusal =
+                RouteResult.refused(ProblemKind.CONFLICT, "Slot " + slot + " does not exist or is not empty.");
+        return ServingNode.hsm(
+                node,
+                hsm -> slot < 0 || slot >= hsm.slots()
+                        ? refusal
+                        : slots.token(new SlotId(slot), call)
+                                .then(token ->
+                                        token.initialized() ? refusal : RouteResult.of(new TokenWords(slot, token))));
     }
 
     private RouteResult<TokenWords> existing(ApiCall<?> call) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -43,13 +45,11 @@ final class UsageResource {
                 AdminOperation.USAGE_SHOW,
                 UsageRequest.class,
                 UsageView.class,
-                call -> ServingNode.hsm(
-                        node,
-                        hsm -> ServingNode.admin(
-                                node, admin -> show(admin.keyStatistics(), hsm.slots(), call.request())))));
+                call -> ServingNode.admin(node, admin -> show(admin, call.request()))));
     }
 
-    private static RouteResult<UsageView> show(KeyStatisticsService statistics, int slots, UsageRequest request) {
+    private static RouteResult<UsageView> show(AdminService admin, UsageRequest request) {
+        KeyStatisticsService statistics = admin.keyStatistics();
         int days = Objects.requireNonNullElse(request.days(), DEFAULT_DAYS);
         int limit = Objects.requireNonNullElse(request.limit(), DEFAULT_LIMIT);
         if (days < 1 || days > UsageLimits.MAX_DAYS || limit < 1 || limit > MAX_LIMIT) {
@@ -64,20 +64,21 @@ final class UsageResource {
             return RouteResult.of(new UsageView(false, since, List.of(), List.of(), List.of()));
         }
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        List<Outcome<TokenUsage>> tokens = IntStream.range(0, slots)
-                .boxed()
+        TokenSlots slots = admin.tokenSlots(deadline - TIMEOUT.toNanos() / 2);
+        List<Outcome<TokenUsage>> tokens = slots.found().stream()
                 .gather(Gatherers.mapConcurrent(
-                        slots, slot -> statistics.busiest(new SlotId(slot), first, limit, deadline)))
+                        SlotId.MAX_SLOTS, slot -> statistics.busiest(slot, first, limit, deadline)))
                 .toList();
-        return RouteResult.of(merged(tokens, since, limit));
+        return RouteResult.of(merged(slots, tokens, since, limit));
     }
 
-    private static UsageView merged(List<Outcome<TokenUsage>> tokens, String since, int limit) {
+    private static UsageView merged(TokenSlots slots, List<Outcome<TokenUsage>> tokens, String since, int limit) {
         List<UsageView.BusyKey> keys = new ArrayList<>();
         Map<KeyUser, Long> users = new TreeMap<>();
-        List<Integer> unavailable = new ArrayList<>();
-        for (int slot = 0; slot < tokens.size(); slot++) {
-            if (tokens.get(slot) instanceof Outcome.Done<TokenUsage>(TokenUsage usage)) {
+        List<Integer> unavailable = new ArrayList<>(slots.silent().stream().map(SlotId::value).toList());
+        for (int i = 0; i < tokens.size(); i++) {
+            int slot = slots.found().get(i).value();
+            if (tokens.get(i) instanceof Outcome.Done<TokenUsage>(TokenUsage usage)) {
                 for (TokenUsage.Key key : usage.keys()) {
                     keys.add(new UsageView.BusyKey(
                             slot,
@@ -106,6 +107,6 @@ final class UsageResource {
                         .map(user -> new UsageView.BusyUser(
                                 user.getKey().name(), UsageView.kind(user.getKey()), user.getValue()))
                         .toList(),
-                unavailable);
+                unavailable.stream().sorted().toList());
     }
 }

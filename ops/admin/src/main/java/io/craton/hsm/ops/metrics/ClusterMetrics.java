@@ -142,7 +142,7 @@ public final class ClusterMetrics {
     static final MetricGroup<?> SLOT = group(
                     "slot",
                     "Tokens",
-                    "A slot and its token, across all nodes. While the token's leader is unreachable, the other values are missing in Prometheus and are zero or empty in JMX.",
+                    "A slot and its token, across all nodes. Empty slots have no metrics. While the token's leader is unreachable, the other values are missing in Prometheus and are zero or empty in JMX.",
                     ClusterMetrics::slots,
                     Label.of("id"))
             .with(flag(
@@ -251,8 +251,8 @@ public final class ClusterMetrics {
     }
 
     private static List<Instance<Slot>> slots(Snapshot snapshot) {
-        return IntStream.range(0, snapshot.slotCount())
-                .mapToObj(id -> Instance.of(new Slot(new SlotId(id), snapshot), String.valueOf(id)))
+        return snapshot.slots().stream()
+                .map(id -> Instance.of(new Slot(id, snapshot), String.valueOf(id.value())))
                 .toList();
     }
 }

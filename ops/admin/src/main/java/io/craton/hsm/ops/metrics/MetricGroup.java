@@ -10,7 +10,7 @@ import java.util.function.Function;
  *
  * @param name in snake case: the Prometheus prefix after {@code craton_}, and the source of the MBean type
  * @param title the heading in the documentation
- * @param instances lists the instances; must not block
+ * @param instances lists the instances; may block for a second
  * @param <T> what the metrics are read from
  */
 public record MetricGroup<T>(

@@ -1,5 +1,9 @@
 package io.craton.hsm.ops.metrics;
 
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.core.fault.Outcome;
@@ -25,16 +29,38 @@ public final class SlotReadings {
     private record Reading(Optional<TokenDescription> token, long nanos) {}
 
     private final NodeAccess node;
-    private final int slots;
     private final Map<SlotId, Reading> readings = new ConcurrentHashMap<>();
 
-    public SlotReadings(NodeAccess node, int slots) {
+    /** The slots that have metrics. A slot is dropped when it turns out to be empty. */
+    private final Set<SlotId> used = new ConcurrentSkipListSet<>();
+
+    /** Guarded by this, like the next field. Empty unless the last list was complete. */
+    private OptionalLong listedAtChange = OptionalLong.empty();
+
+    private long listedNanos = System.nanoTime() - MAX_AGE_NANOS;
+
+    public SlotReadings(NodeAccess node) {
         this.node = node;
-        this.slots = slots;
     }
 
-    int count() {
-        return slots;
+    /** The slots with tokens, in order. Asks the leaders only after a change, and then blocks for at most a second. */
+    synchronized List<SlotId> slots() {
+        OptionalLong change = OptionalLong.of(node.tokenChanges());
+        if (!change.equals(listedAtChange) && System.nanoTime() - listedNanos >= MAX_AGE_NANOS) {
+            node.admin().ifPresent(admin -> {
+                TokenSlots listed = admin.tokenSlots(System.nanoTime() + DEADLINE_NANOS);
+                used.addAll(listed.all());
+                used.retainAll(listed.all());
+                listedAtChange = listed.isComplete() ? change : OptionalLong.empty();
+                listedNanos = System.nanoTime();
+                readings.values().removeIf(reading -> isEmpty(reading.token()));
+            });
+        }
+        return List.copyOf(used);
+    }
+
+    private static boolean isEmpty(Optional<TokenDescription> token) {
+        return token.filter(it -> !it.view().initialized()).isPresent();
     }
 
     /**
@@ -48,6 +74,9 @@ public final class SlotReadings {
         }
         Optional<TokenDescription> token = node.admin().flatMap(admin -> fetch(admin, slot));
         readings.put(slot, new Reading(token, System.nanoTime()));
+        if (isEmpty(token)) {
+            used.remove(slot);
+        }
         return token;
     }
 
@@ -58,17 +87,15 @@ public final class SlotReadings {
         };
     }
 
-    /** All slots, in order. Queries the leaders in parallel and blocks for about one second at most. */
+    /** All tokens, in order. Queries the leaders in parallel and blocks for about two seconds at most. */
     public Map<SlotId, Optional<TokenDescription>> all() {
         Map<SlotId, Optional<TokenDescription>> found = new TreeMap<>();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Optional<TokenDescription>>> answers = new ArrayList<>();
-            for (int slot = 0; slot < slots; slot++) {
-                SlotId id = new SlotId(slot);
-                answers.add(executor.submit(() -> token(id)));
-            }
-            for (int slot = 0; slot < slots; slot++) {
-                found.put(new SlotId(slot), answers.get(slot).get());
+            List<SlotId> slots = slots();
+            slots.forEach(slot -> answers.add(executor.submit(() -> token(slot))));
+            for (int i = 0; i < slots.size(); i++) {
+                found.put(slots.get(i), answers.get(i).get());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

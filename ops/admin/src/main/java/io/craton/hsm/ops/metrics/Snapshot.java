@@ -90,8 +90,9 @@ public final class Snapshot {
         return readings.node().applicationCounts();
     }
 
-    int slotCount() {
-        return readings.slots().count();
+    /** The slots with tokens. Blocks for at most one second. */
+    List<SlotId> slots() {
+        return readings.slots().slots();
     }
 
     /** Empty if the token's leader is unreachable. Blocks for at most one second. */

@@ -99,7 +99,7 @@ public final class AlertMonitor implements AutoCloseable {
         this.tracker = new AlertTracker(settings.delay(), nanos);
         this.exchange = new AlertExchange(self, nanos);
         this.pins = new PinCheck(
-                configuration.cluster().slots(),
+                () -> node.admin().map(PinCheck::slots),
                 slot -> node.admin().flatMap(admin -> PinCheck.read(admin, slot)),
                 nanos);
         this.rotations = new RotationScheduler(

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.monitor;
 
+import java.util.function.Supplier;
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.TokenView.PinStanding;
 import io.craton.hsm.actors.admin.AdminService;
@@ -29,7 +31,7 @@ final class PinCheck {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final int slots;
+    private final Supplier<Optional<TokenSlots>> slots;
     private final Function<SlotId, Optional<TokenDetails>> tokens;
 
     /** A token whose leader is unreachable keeps its findings. */
@@ -42,10 +44,14 @@ final class PinCheck {
     private boolean isComplete;
 
     /** @param tokens reads a token, or returns empty if it cannot; called from several threads */
-    PinCheck(int slots, Function<SlotId, Optional<TokenDetails>> tokens, long nanos) {
+    PinCheck(Supplier<Optional<TokenSlots>> slots, Function<SlotId, Optional<TokenDetails>> tokens, long nanos) {
         this.slots = slots;
         this.tokens = tokens;
         this.readNanos = nanos - MIN_INTERVAL.toNanos();
+    }
+
+    static TokenSlots slots(AdminService admin) {
+        return admin.tokenSlots(System.nanoTime() + TIMEOUT.toNanos());
     }
 
     /** Asks the leader of a token. Older leaders do not report the failures of each owner. */
@@ -67,15 +73,20 @@ final class PinCheck {
         }
         readNanos = nanos;
         readAtChange = change;
+        TokenSlots used = slots.get().orElse(null);
+        if (used == null) {
+            isComplete = false;
+            return;
+        }
         Map<SlotId, List<Finding>> read = new ConcurrentHashMap<>();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < slots; i++) {
-                SlotId slot = new SlotId(i);
+            for (SlotId slot : used.found()) {
                 var _ = executor.submit(() -> tokens.apply(slot).ifPresent(token -> read.put(slot, check(token))));
             }
         }
         found.putAll(read);
-        isComplete = read.size() == slots;
+        found.keySet().retainAll(used.all());
+        isComplete = read.size() == used.all().size();
     }
 
     boolean isComplete() {

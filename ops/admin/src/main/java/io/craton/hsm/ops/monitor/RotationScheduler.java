@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.DueRotation;
 import io.craton.hsm.actors.admin.KeySummary;
 import io.craton.hsm.actors.edge.RotationService;
@@ -134,13 +135,14 @@ public final class RotationScheduler {
     }
 
     private void round(RotationService rotations, boolean acts, long nanos) {
-        List<SlotId> answered = IntStream.range(0, rotations.slots())
-                .mapToObj(SlotId::new)
+        TokenSlots slots = rotations.tokenSlots(System.nanoTime() + READ_TIMEOUT.toNanos());
+        tokens.keySet().retainAll(slots.all());
+        List<SlotId> answered = slots.found().stream()
                 .gather(Gatherers.mapConcurrent(
                         rotations.slots(), slot -> Optional.of(slot).filter(_ -> read(rotations, slot))))
                 .flatMap(Optional::stream)
                 .toList();
-        isComplete = answered.size() == rotations.slots();
+        isComplete = answered.size() == slots.all().size();
         Set<Job> due = new HashSet<>();
         for (SlotId slot : answered) {
             TokenReply.DueRotations token = Objects.requireNonNull(tokens.get(slot));

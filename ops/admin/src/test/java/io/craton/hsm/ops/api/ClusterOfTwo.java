@@ -9,8 +9,18 @@ import java.time.Instant;
 
 /** The cluster of {@link FakeAdmin} for tests of other packages: n1 answers, n2 does not. */
 public final class ClusterOfTwo {
-    private final InMemoryNode node = InMemoryNode.blank();
-    private final AdminService admin = new FakeAdmin(node);
+    private final InMemoryNode node;
+    private final AdminService admin;
+
+    /** Without tokens. */
+    public ClusterOfTwo() {
+        this(InMemoryNode.blank());
+    }
+
+    public ClusterOfTwo(InMemoryNode node) {
+        this.node = node;
+        this.admin = new FakeAdmin(node);
+    }
 
     public AdminService admin() {
         return admin;

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.DrainAnswer;
@@ -142,6 +143,15 @@ final class FakeAdmin implements AdminService {
         return force
                 ? MembersAnswer.agreed(node + " leaves")
                 : MembersAnswer.refused("removing n2 leaves 2 voters; both must be up");
+    }
+
+    @Override
+    public TokenSlots tokenSlots(long deadlineNanos) {
+        TokenSlots slots = real.tokenSlots(deadlineNanos);
+        return isLeaderless(LEADERLESS)
+                ? new TokenSlots(
+                        slots.found().stream().filter(it -> !isLeaderless(it)).toList(), List.of(LEADERLESS))
+                : slots;
     }
 
     @Override

@@ -23,7 +23,7 @@ import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.gateway.Application;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.RegistryResource.ApplicationChanged;
 import io.craton.hsm.ops.api.RegistryResource.GrantRequest;
 import io.craton.hsm.ops.api.RegistryResource.KeyFilter;

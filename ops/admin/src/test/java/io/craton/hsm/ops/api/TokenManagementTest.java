@@ -70,7 +70,7 @@ class TokenManagementTest {
         value(logIn(USER_PIN), Opened.class);
 
         assertThat(value(create("web", null), TokenChanged.class).slot()).isOne();
-        assertThat(reason(create("third", null))).isEqualTo("All 2 slots have a token. Delete one first.");
+        assertThat(reason(create("third", null))).startsWith("All 2 slots have a token. Remove the setting cluster.slots");
     }
 
     @Test

@@ -87,7 +87,7 @@ class ClusterOperationsTest {
                 new Operator(new OperatorId("certificate", "anne"), Set.of(role), SecondFactorUse.NOT_REQUIRED);
         ClusterOperations operations = new ClusterOperations(routes, trail.operators());
         MBeanServer server = MBeanServerFactory.newMBeanServer(Names.DOMAIN);
-        Readings readings = new Readings(node, "test", new SlotReadings(node, 0), List::of, Clock.systemUTC());
+        Readings readings = new Readings(node, "test", new SlotReadings(node), List::of, Clock.systemUTC());
         var _ = new BeanSet(server, readings, operations, List.of());
         return CallGuard.before(server, () -> operator, trail.operators(), operations);
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.jmx;
 
+import io.craton.hsm.actors.edge.InMemoryNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +63,7 @@ class FigureNamesTest {
             .map(name -> name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1))
             .toList();
 
-    private final ClusterOfTwo cluster = new ClusterOfTwo();
+    private final ClusterOfTwo cluster = new ClusterOfTwo(InMemoryNode.withDemoToken());
     private final Readings readings = readings(cluster);
     private final PrometheusExporter metrics = new PrometheusExporter(readings);
 
@@ -97,7 +98,7 @@ class FigureNamesTest {
         return new Readings(
                 node,
                 "test",
-                new SlotReadings(node, 2),
+                new SlotReadings(node),
                 () -> List.of(new SignInCount("certificate", 3, 1)),
                 Clock.systemUTC());
     }

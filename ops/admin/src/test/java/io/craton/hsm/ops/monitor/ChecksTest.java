@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.actors.TokenSlots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.TokenView;
@@ -193,7 +194,7 @@ class ChecksTest {
         Map<SlotId, TokenDetails> tokens = new ConcurrentHashMap<>(Map.of(new SlotId(0), token(PinStanding.LOCKED)));
         AtomicInteger asked = new AtomicInteger();
         PinCheck check = new PinCheck(
-                1,
+                () -> Optional.of(new TokenSlots(List.of(new SlotId(0)), List.of())),
                 slot -> {
                     asked.incrementAndGet();
                     return Optional.ofNullable(tokens.get(slot));

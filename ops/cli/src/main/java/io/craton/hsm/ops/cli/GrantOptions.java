@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli;
 
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
@@ -59,7 +60,7 @@ final class GrantOptions extends TokenOption {
             Set<Right> rights = allow.isEmpty()
                     ? byDefault.stream().filter(it -> allKeys || it != Right.SO).collect(Collectors.toSet())
                     : allow.stream().map(Right::parse).collect(Collectors.toSet());
-            return new Grant(Grant.slotBits(List.of(slot(client))), keys, rights);
+            return new Grant(SlotSet.of(List.of(slot(client))), keys, rights);
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));
         }

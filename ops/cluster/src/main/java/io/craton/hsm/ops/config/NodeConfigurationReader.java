@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.core.id.SlotId;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -41,7 +42,6 @@ final class NodeConfigurationReader {
 
     static final int MAX_NODES = 7;
     static final int MAX_TOKEN_GROUPS = 16;
-    static final int MAX_SLOTS = 64;
     static final int MAX_DEADLINE_SECONDS = 3_600;
 
     /** A higher minimum would rule out PINs that people can choose and type. */
@@ -152,7 +152,7 @@ final class NodeConfigurationReader {
         String name = section.name("name");
         Path keyFile = checked(section, "key-file", section.path("key-file"), FileChecks::clusterKey);
         int tokenGroups = section.integer("token-groups", 1, MAX_TOKEN_GROUPS, 3);
-        int slots = section.integer("slots", 1, MAX_SLOTS, 4);
+        int slots = section.integer("slots", 1, SlotId.MAX_SLOTS, SlotId.MAX_SLOTS);
         List<Section> entries = section.sections("nodes");
         List<Member> nodes = new ArrayList<>();
         for (Section entry : entries) {

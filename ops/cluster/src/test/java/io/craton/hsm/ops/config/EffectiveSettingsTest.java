@@ -20,7 +20,7 @@ class EffectiveSettingsTest {
                 .contains(
                         "cluster.nodes[1].host = 127.0.0.1",
                         "cluster.nodes[1].raft-port = 7003",
-                        "cluster.slots = 4",
+                        "cluster.slots = 256",
                         "audit.durability = batched",
                         "tls.private-key = " + directory.resolve("node.key"));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.craton.hsm.gateway.Application;
-import io.craton.hsm.gateway.request.SlotSet;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
 import java.nio.file.Path;
@@ -92,8 +92,8 @@ class GatewaySectionTest {
     @Test
     void refusesSlotsThatDoNotExist() {
         assertProblem(
-                files.with("gateway.applications", "[{name = web, slots = [0, 4]}]"),
-                "slots: expected a list of whole numbers from 0 to 3");
+                files.with("gateway.applications", "[{name = web, slots = [0, 256]}]"),
+                "slots: expected a list of whole numbers from 0 to 255");
         assertProblem(
                 files.with("gateway.applications", "[{name = web, slots = some}]"),
                 "slots: expected all, or a list of slots");

@@ -39,7 +39,7 @@ class NodeConfigurationTest {
         assertThat(configuration.cluster().name()).isEqualTo("test");
         assertThat(configuration.cluster().keyFile()).isEqualTo(directory.resolve("cluster.key"));
         assertThat(configuration.cluster().tokenGroups()).isEqualTo(3);
-        assertThat(configuration.cluster().slots()).isEqualTo(4);
+        assertThat(configuration.cluster().slots()).isEqualTo(256);
         assertThat(configuration.cluster().nodes())
                 .extracting(NodeConfiguration.Member::name)
                 .containsExactly("n1", "n2", "n3");
@@ -126,10 +126,10 @@ class NodeConfigurationTest {
     @CsvSource({
         "cluster.name, 17, a name of at most 32",
         "cluster.name, Test, a name of at most 32",
-        "cluster.slots, many, a whole number from 1 to 64",
-        "cluster.slots, 0, a whole number from 1 to 64",
-        "cluster.slots, 65, a whole number from 1 to 64",
-        "cluster.slots, 1.5, a whole number from 1 to 64",
+        "cluster.slots, many, a whole number from 1 to 256",
+        "cluster.slots, 0, a whole number from 1 to 256",
+        "cluster.slots, 257, a whole number from 1 to 256",
+        "cluster.slots, 1.5, a whole number from 1 to 256",
         "cluster.token-groups, 17, a whole number from 1 to 16",
         "cluster.token-groups, 99999999999, a whole number from 1 to 16",
         "cluster.nodes, n1, a list of sections",

@@ -77,7 +77,7 @@ final class AdminEndpoint implements AutoCloseable {
             Readings readings = new Readings(
                     node,
                     configuration.cluster().name(),
-                    new SlotReadings(node, configuration.cluster().slots()),
+                    new SlotReadings(node),
                     () -> signIns(node, certificates),
                     Clock.systemUTC());
             TokenSessions sessions = started.add(new TokenSessions(node));

@@ -111,6 +111,11 @@ final class RaftConsensus implements Consensus {
     }
 
     @Override
+    public boolean isWritten(String persistenceId) {
+        return journal.isWritten(persistenceId);
+    }
+
+    @Override
     public String journalPluginId() {
         return "craton.raft.journal";
     }

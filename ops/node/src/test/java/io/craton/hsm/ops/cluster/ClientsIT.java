@@ -75,7 +75,7 @@ class ClientsIT {
         Files.writeString(
                 shared.resolve("java-pkcs11.conf"),
                 Files.readString(cluster.home().resolve("java-pkcs11.conf"))
-                        .replace("slotListIndex = 0", "slotListIndex = " + cluster.slot()));
+                        .replace("slotListIndex = 0", "slot = " + cluster.slot()));
     }
 
     private static void compileTraps() {

@@ -118,8 +118,8 @@ class CommandLineIT {
                 admin.done(filled(command));
             }
         }
-        assertThat(admin.json("token list")
-                        .at("/slots/" + second + "/token/label")
+        assertThat(admin.json("token show --slot " + second)
+                        .at("/token/label")
                         .asText())
                 .isEqualTo("second");
     }

@@ -224,7 +224,7 @@ final class Figures implements AutoCloseable {
         String slot = String.valueOf(cluster.slot());
         String labels = "{id=\"" + slot + "\"}";
         Awaitility.await().atMost(DEADLINE).untilAsserted(() -> {
-            JsonNode token = api.get("/api/v1/slots").at("/slots/" + slot + "/token");
+            JsonNode token = api.get("/api/v1/slots/" + slot).at("/token");
             assertThat(token.path("sessions").asInt()).isEqualTo(sessions);
             assertThat(token.path("objects").asInt()).isPositive();
             JsonNode told = admin.json("token list").at("/slots/" + slot + "/token");

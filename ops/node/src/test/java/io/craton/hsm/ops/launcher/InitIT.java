@@ -93,7 +93,7 @@ class InitIT {
         assertThat(issued(commands, "web").getSubjectX500Principal().getName()).isEqualTo("CN=web,OU=slot-3,OU=slot-2");
         commands.craton("client-certificate", "--slots", "all", "web").succeeds();
         assertThat(issued(commands, "web").getSubjectX500Principal().getName()).isEqualTo("CN=web");
-        commands.craton("client-certificate", "--slots", "64", "web").fails(2);
+        commands.craton("client-certificate", "--slots", "256", "web").fails(2);
     }
 
     private static X509Certificate issued(Commands commands, String application) throws Exception {

@@ -103,7 +103,7 @@ class HelmChartTest {
             replica: 3                                 | replica
             image: {digest: latest}                    | digest
             cluster: {name: Prod}                      | name
-            cluster: {slots: 65}                       | slots
+            cluster: {slots: 257}                      | slots
             applications: [{name: web}]                | slots
             javaOptions: [-Xmx1g -Xms1g]               | javaOptions
             podSecurityContext: {runAsUser: 0}         | runAsUser

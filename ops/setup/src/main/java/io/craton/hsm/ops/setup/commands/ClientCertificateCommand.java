@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.commands;
 
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.setup.cluster.Applications;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Lifetimes;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  ${ROOT-COMMAND-NAME} client-certificate --revoke web"
         })
 public final class ClientCertificateCommand extends FilesCommand {
-    private static final String SLOT = "([0-9]|[1-5][0-9]|6[0-3])";
+    private static final String SLOT = "0|[1-9][0-9]{0,2}";
 
     @SuppressWarnings("InlineFormatString") // Templates of many lines are easier to read on their own.
     private static final String ISSUED = """
@@ -93,8 +94,8 @@ public final class ClientCertificateCommand extends FilesCommand {
             return List.of();
         }
         List<String> numbers = List.of(text.split(",", -1));
-        if (!numbers.stream().allMatch(number -> number.matches(SLOT))) {
-            throw usage("--slots must be 'all' or a comma-separated list of slot numbers from 0 to 63");
+        if (!numbers.stream().allMatch(number -> number.matches(SLOT) && Integer.parseInt(number) < SlotId.MAX_SLOTS)) {
+            throw usage("--slots must be 'all' or a comma-separated list of slot numbers from 0 to " + (SlotId.MAX_SLOTS - 1));
         }
         return numbers.stream().distinct().toList();
     }
