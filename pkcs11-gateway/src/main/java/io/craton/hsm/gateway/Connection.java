@@ -27,7 +27,6 @@ import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +51,7 @@ final class Connection implements Runnable {
     private final GatewayService service;
     private final ConnectionLog log;
 
-    /** The connection holds one of these permits. */
-    private final Semaphore permits;
+    private final ConnectionPermit permit;
 
     private final Progress progress = new Progress();
     private final WireReader in = new WireReader();
@@ -76,12 +74,12 @@ final class Connection implements Runnable {
 
     private volatile @Nullable Thread thread;
 
-    Connection(ClientConnection client, GatewayService service, Semaphore permits) {
+    Connection(ClientConnection client, GatewayService service, ConnectionPermit permit) {
         this.client = client;
         this.channel = client.channel();
         this.service = service;
         this.log = new ConnectionLog(client, service);
-        this.permits = permits;
+        this.permit = permit;
     }
 
     @Override
@@ -178,6 +176,11 @@ final class Connection implements Runnable {
                 service.settings().admission().refused(name.orElse(AllowList.UNKNOWN_APPLICATION));
                 service.refusals().log(client.description(), reason);
                 yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
+            }
+            case Admission _
+            when !permit.identified() -> {
+                service.counters().connectionsRefused.increment();
+                yield new HandshakeHandler.Result.Refusal(Ckr.TOKEN_RESOURCE_EXCEEDED, ReplyHeader.RETRY);
             }
             case Admission admission -> {
                 Optional<Quota> quota = service.quotas().connect(admission.peer(), admission.limits());
@@ -378,8 +381,8 @@ final class Connection implements Runnable {
         return processes.contains(application);
     }
 
-    Semaphore permits() {
-        return permits;
+    ConnectionPermit permit() {
+        return permit;
     }
 
     Progress progress() {

@@ -1,6 +1,7 @@
 package io.craton.hsm.gateway;
 
 import io.craton.hsm.actors.HsmService;
+import io.craton.hsm.core.tls.OpenConnections;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -73,9 +74,11 @@ public final class GatewayServer implements AutoCloseable {
         this.refusals = new RefusedConnections(watch);
         acceptors.add(new Acceptor("gateway-accept", socket, this::acceptLocal));
         settings.network().ifPresent(network -> {
-            Semaphore permits = new Semaphore(network.maxConnections());
+            // The processes of one machine open many connections at once after a failover.
+            int handshakes = Math.max(OpenConnections.MAX, network.maxConnections());
+            OpenConnections open = new OpenConnections(handshakes, handshakes, network.maxConnections());
             port.ifPresent(it -> acceptors.add(
-                    new Acceptor("gateway-accept-tls", it, client -> acceptRemote(client, network, permits))));
+                    new Acceptor("gateway-accept-tls", it, client -> acceptRemote(client, network, open))));
         });
     }
 
@@ -185,7 +188,7 @@ public final class GatewayServer implements AutoCloseable {
         ClientConnection local = new ClientConnection.Local(client, passedMode ? _ -> true : socket::isOwnUser);
         Semaphore permits = passedMode || isListed(local) ? localPermits : unlistedPermits;
         if (permits.tryAcquire()) {
-            serve(new Connection(local, service, permits));
+            serve(new Connection(local, service, new ConnectionPermit.Local(permits)));
         } else {
             service.counters().connectionsRefused.increment();
             refusals.refuse(client);
@@ -202,20 +205,26 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /**
-     * A connection over the limit is closed without a reply, which would cost a TLS handshake. The library tries
+     * A connection over the limit for applications is closed without a reply, which would cost a TLS handshake. The library tries
      * another node.
      */
-    private void acceptRemote(SocketChannel client, NetworkSettings network, Semaphore permits) throws IOException {
-        if (!permits.tryAcquire()) {
+    private void acceptRemote(SocketChannel client, NetworkSettings network, OpenConnections open) throws IOException {
+        if (open.isFull()) {
             service.counters().connectionsRefused.increment();
             client.close();
             return;
         }
         try {
             TlsChannel channel = new TlsChannel(client, network.tls().context());
-            serve(new Connection(new ClientConnection.Remote(channel), service, permits));
+            Connection connection = new Connection(
+                    new ClientConnection.Remote(channel), service, new ConnectionPermit.Remote(open, client));
+            open.opened(client, client.socket().getInetAddress(), () -> {
+                service.counters().connectionsRefused.increment();
+                connection.close();
+            });
+            serve(connection);
         } catch (IOException | RuntimeException e) {
-            permits.release();
+            open.closed(client);
             client.close();
             throw e;
         }

@@ -3,9 +3,9 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.request.RequestDispatcher;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.gateway.request.WireResult;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.MalformedFrameException;
@@ -110,7 +110,7 @@ final class GatewayService {
             report(application, hsm::applicationGone);
         }
         connections.remove(connection);
-        connection.permits().release();
+        connection.permit().release();
     }
 
     Set<Connection> connections() {

@@ -32,7 +32,9 @@ final class IssuedSlots {
 
     private static Optional<Integer> slot(String unit) {
         Matcher matcher = UNIT.matcher(unit);
-        return matcher.matches() ? Optional.of(Integer.valueOf(matcher.group(1))).filter(it -> it < SlotId.MAX_SLOTS) : Optional.empty();
+        return matcher.matches()
+                ? Optional.of(Integer.valueOf(matcher.group(1))).filter(it -> it < SlotId.MAX_SLOTS)
+                : Optional.empty();
     }
 
     private static List<String> units(X509Certificate certificate) throws SSLPeerUnverifiedException {

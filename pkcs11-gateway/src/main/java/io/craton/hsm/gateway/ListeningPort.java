@@ -10,7 +10,7 @@ import jdk.net.ExtendedSocketOptions;
 /** A listening TCP port. Its connections use TCP_NODELAY, and keep-alives detect a dead peer within 90 seconds. */
 final class ListeningPort implements Listener {
     /** Connections that the kernel queues while the acceptor is busy. A refused client retries. */
-    private static final int BACKLOG = 128;
+    private static final int BACKLOG = 1_024;
 
     private static final int KEEP_ALIVE_IDLE_SECONDS = 45;
     private static final int KEEP_ALIVE_EVERY_SECONDS = 15;

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.SilentConnections;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.gateway.GatewayClient.Identity;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
@@ -316,6 +317,17 @@ class GatewayTlsTest {
             for (GatewayClient client : silent) {
                 client.close();
             }
+        }
+    }
+
+    @Test
+    void silentConnectionsDoNotKeepApplicationsOut() throws IOException, GatewayStartException {
+        try (RunningGateway gateway = gateway(8, Duration.ofMinutes(5), MAIL);
+                GatewayClient before =
+                        connect(gateway, applications.issue("mail")).enter(Identity.NONE);
+                SilentConnections _ = SilentConnections.to(port(gateway))) {
+            assertThat(slots(gateway, applications.issue("mail"))).containsExactly(1L);
+            assertThat(before.code(new Request.SlotList())).isEqualTo(Ckr.OK);
         }
     }
 

@@ -1,7 +1,5 @@
 package io.craton.hsm.actors;
 
-import io.craton.hsm.actors.token.TokenDirectory;
-import io.craton.hsm.actors.token.TokenBehavior;
 import io.craton.hsm.actors.access.ApplicationTraffic;
 import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.actors.admin.ClusterAdmin;
@@ -20,6 +18,8 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.token.EndedSessions;
 import io.craton.hsm.actors.token.LoginSecretService;
+import io.craton.hsm.actors.token.TokenBehavior;
+import io.craton.hsm.actors.token.TokenDirectory;
 import io.craton.hsm.actors.token.TokenEnvironment;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.usage.KeyUseCollector;
@@ -158,14 +158,7 @@ public final class HsmNode implements AutoCloseable {
     /** Starts cluster administration on this node. The caller closes it before the node. */
     public ClusterAdmin startAdmin(NodeSystem system, Consensus consensus, NodeFacts facts, Clock clock) {
         return ClusterAdmin.start(
-                system,
-                edge.tokens(),
-                edge.service().slots(),
-                edge.newPins(),
-                level,
-                facts,
-                clock,
-                time);
+                system, edge.tokens(), edge.service().slots(), edge.newPins(), level, facts, clock, time);
     }
 
     public ClusterClock time() {

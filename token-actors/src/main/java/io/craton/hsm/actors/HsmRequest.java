@@ -1,11 +1,11 @@
 package io.craton.hsm.actors;
 
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;

@@ -1,7 +1,7 @@
 package io.craton.hsm.core.access;
 
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

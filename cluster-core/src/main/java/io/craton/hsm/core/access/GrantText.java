@@ -66,9 +66,7 @@ final class GrantText {
             parts.add("act as security officer");
         }
         List<String> slots = slotNumbers(grant);
-        String where = grant.slots().isAll()
-                ? "all slots"
-                : (slots.size() == 1 ? "slot " : "slots ") + listed(slots);
+        String where = grant.slots().isAll() ? "all slots" : (slots.size() == 1 ? "slot " : "slots ") + listed(slots);
         String words = String.join(" and ", parts) + " in " + where;
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }

@@ -1,6 +1,5 @@
 package io.craton.hsm.core.application;
 
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -8,6 +7,7 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -230,7 +230,8 @@ public final class ApplicationMachine {
         for (RegisteredApplication application : registry.applications()) {
             List<Grant> grants = new ArrayList<>();
             for (Grant grant : application.policy().grants()) {
-                SlotSet slots = grant.slots().isAll() ? grant.slots() : grant.slots().without(slot);
+                SlotSet slots =
+                        grant.slots().isAll() ? grant.slots() : grant.slots().without(slot);
                 if (!slots.isEmpty()) {
                     grants.add(new Grant(slots, grant.keys(), grant.rights()));
                 }

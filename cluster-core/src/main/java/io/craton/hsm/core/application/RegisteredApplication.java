@@ -30,7 +30,8 @@ public record RegisteredApplication(
     public RegisteredApplication {
         credentials = List.copyOf(credentials);
         blocked = List.copyOf(blocked);
-        if (name.isEmpty() || (revoked && !(credentials.isEmpty() && policy.slots().isEmpty()))) {
+        if (name.isEmpty()
+                || (revoked && !(credentials.isEmpty() && policy.slots().isEmpty()))) {
             throw new IllegalArgumentException("an application has a name, and no access once it is revoked");
         }
     }

@@ -56,6 +56,9 @@ public record SlotSet(BigInteger bits) {
 
     /** In ascending order. */
     public List<Integer> numbers() {
-        return IntStream.range(0, bits.bitLength()).filter(bits::testBit).boxed().toList();
+        return IntStream.range(0, bits.bitLength())
+                .filter(bits::testBit)
+                .boxed()
+                .toList();
     }
 }

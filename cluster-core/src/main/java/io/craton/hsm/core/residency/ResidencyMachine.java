@@ -1,6 +1,5 @@
 package io.craton.hsm.core.residency;
 
-import java.util.function.Supplier;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -11,6 +10,7 @@ import io.craton.hsm.core.residency.Residency.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.pcollections.PMap;
 
 /**

@@ -1,11 +1,11 @@
 package io.craton.hsm.core.access;
 
-import io.craton.hsm.core.id.SlotSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
@@ -108,8 +108,10 @@ class GrantTest {
     @Test
     void isUnrestrictedOnlyWithEverySlotAndOperationAndNoRate() {
         assertThat(AccessPolicy.UNRESTRICTED.isUnrestricted()).isTrue();
-        assertThat(AccessPolicy.unrestricted(SlotSet.of(List.of(1))).isUnrestricted()).isFalse();
-        assertThat(AccessPolicy.unrestricted(SlotSet.of(List.of(1))).isUnrestricted(SLOT)).isTrue();
+        assertThat(AccessPolicy.unrestricted(SlotSet.of(List.of(1))).isUnrestricted())
+                .isFalse();
+        assertThat(AccessPolicy.unrestricted(SlotSet.of(List.of(1))).isUnrestricted(SLOT))
+                .isTrue();
         assertThat(new AccessPolicy(AccessPolicy.UNRESTRICTED.grants(), new Rates(1, 0)).isUnrestricted())
                 .isFalse();
         assertThat(new AccessPolicy(List.of(Grant.parse("slot=all keys=all allow=use,create,destroy")), Rates.UNLIMITED)

@@ -1,6 +1,5 @@
 package io.craton.hsm.gateway.request;
 
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
@@ -9,6 +8,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;

@@ -1,6 +1,5 @@
 package io.craton.hsm.gateway.request;
 
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.HsmService;
@@ -9,6 +8,7 @@ import io.craton.hsm.actors.TokenView.PinStanding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.gateway.wire.Ckf;
 import io.craton.hsm.gateway.wire.Reply;
@@ -32,7 +32,8 @@ final class SlotRequests {
 
     Outcome<Reply> list(Call call, SlotSet visible) {
         return hsm.ask(call, new HsmRequest.ListTokens(visible))
-                .map(tokens -> new Reply.SlotList(tokens.stream().map(SlotRequests::entry).toList()));
+                .map(tokens -> new Reply.SlotList(
+                        tokens.stream().map(SlotRequests::entry).toList()));
     }
 
     Outcome<Reply> token(Call call, SlotId slot) {

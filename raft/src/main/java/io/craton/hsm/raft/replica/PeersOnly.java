@@ -55,7 +55,7 @@ record PeersOnly(
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         // Interceptors run in reverse order.
-        return builder.sslContext(tls)
+        return PeerAdmission.secure(builder, tls)
                 .addService(terms.definition())
                 .addService(heartbeats.definition())
                 .addService(HistoryCalls.service(guard::answer))

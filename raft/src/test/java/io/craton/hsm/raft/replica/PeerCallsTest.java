@@ -9,6 +9,7 @@ import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.core.tls.SilentConnections;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TestDialler;
 import io.craton.hsm.core.tls.TlsFiles;
@@ -146,6 +147,18 @@ class PeerCallsTest {
 
                 assertThatThrownBy(connection::startHandshake).isInstanceOf(IOException.class);
             }
+        }
+    }
+
+    @Test
+    void boundsSilentConnectionsAndStillAnswersAMember() throws IOException {
+        TestCluster.found(directory.resolve("silent"));
+        RaftSettings settings = settings("silent");
+        try (RaftNode _ = RaftNode.start(settings);
+                SilentConnections silent =
+                        SilentConnections.to(settings.selfPeer().raftPort())) {
+            assertThat(silent.isNewestOpen()).isTrue();
+            assertThat(term(settings, candidate)).isNotNegative();
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 
 /**
  * Reseals the tokens that this node leads, and its sessions, under the active cluster key. Idempotent. Thread-safe;
@@ -32,8 +31,7 @@ public final class ResealingService {
     private final SessionRegistry registry;
     private final Resealer seals;
 
-    ResealingService(
-            Consensus consensus, TokenClient tokens, SessionRegistry registry, ClusterKey clusterKey) {
+    ResealingService(Consensus consensus, TokenClient tokens, SessionRegistry registry, ClusterKey clusterKey) {
         this.consensus = consensus;
         this.tokens = tokens;
         this.registry = registry;

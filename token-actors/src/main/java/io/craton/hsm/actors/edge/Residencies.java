@@ -74,8 +74,7 @@ final class Residencies implements EdgeSession.Host {
         this.receiptKeys = receiptKeys;
         this.self = self;
         this.incarnation = incarnation;
-        this.machine =
-                new ResidencyMachine(tokens::slotsKnownHere);
+        this.machine = new ResidencyMachine(tokens::slotsKnownHere);
     }
 
     /** Sets the actor that starts session actors. Called once, before the first session. */

@@ -1,10 +1,8 @@
 package io.craton.hsm.actors.edge;
 
-import java.util.stream.Stream;
-import io.craton.hsm.actors.TokenSlots;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.SessionView;
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.memory.FootprintCharge;
 import io.craton.hsm.actors.token.SealContext;
@@ -22,6 +20,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
@@ -43,6 +42,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

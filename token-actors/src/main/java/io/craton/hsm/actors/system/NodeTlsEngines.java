@@ -28,6 +28,7 @@ final class NodeTlsEngines implements SSLEngineProvider {
     private final RenewableTls tls;
 
     private final Roster roster;
+    private final ActorPortAdmission admission = new ActorPortAdmission();
     private final Incarnations incarnations = new Incarnations();
 
     /** The last reason for rejecting a peer. Peers retry several times a second, so repeats are not logged. */
@@ -46,14 +47,14 @@ final class NodeTlsEngines implements SSLEngineProvider {
         parameters.setNeedClientAuth(true);
         engine.setSSLParameters(parameters);
         FrameOrigins origins = new FrameOrigins(roster, tls::memberKeys, incarnations);
-        return new WatchedEngine(engine, (session, decrypted) -> {
+        return new WatchedEngine(engine, admission.opened((session, decrypted) -> {
             try {
                 origins.inspect(session, decrypted);
             } catch (SSLException e) {
                 report(e);
                 throw e;
             }
-        });
+        }));
     }
 
     @Override

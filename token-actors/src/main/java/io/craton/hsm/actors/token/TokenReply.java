@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.DueRotation;
@@ -16,6 +15,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.core.Waiting;
 import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.core.tls.SilentConnections;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import java.io.IOException;
@@ -94,6 +95,16 @@ class NodeSystemTest {
             await().atMost(PATIENCE).until(crashes.ended().toCompletableFuture()::isDone);
             return stays::close;
         });
+    }
+
+    @Test
+    void boundsSilentConnectionsAndStillAdmitsAMember(@TempDir Path folder) throws Exception {
+        try (TestCluster cluster = new TestCluster(folder, 2);
+                SilentConnections silent = SilentConnections.to(
+                        cluster.start("n1").settings().selfAddress().actorPort())) {
+            assertThat(silent.isNewestOpen()).isTrue();
+            reaches(cluster.start("n2"), "n1");
+        }
     }
 
     @Test

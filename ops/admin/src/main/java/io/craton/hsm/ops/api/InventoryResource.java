@@ -136,7 +136,8 @@ final class InventoryResource {
             if (slots.silent().contains(new SlotId(slot))) {
                 unavailable.add(slot);
                 at = Position.at(slot + 1);
-            } else if (!slots.found().contains(new SlotId(slot)) && (slots.isComplete() || query.endSlot() == service.slots())) {
+            } else if (!slots.found().contains(new SlotId(slot))
+                    && (slots.isComplete() || query.endSlot() == service.slots())) {
                 at = Position.at(slot + 1);
             } else if (service.inventory(
                             new SlotId(slot),

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.Peer;
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ApplicationView;
 import io.craton.hsm.actors.admin.Page;

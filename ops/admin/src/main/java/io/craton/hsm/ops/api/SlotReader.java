@@ -1,21 +1,16 @@
 package io.craton.hsm.ops.api;
 
-import java.util.stream.Gatherers;
-import java.util.stream.Stream;
-import java.util.Comparator;
 import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the leaders of tokens for their current state. Thread-safe. */

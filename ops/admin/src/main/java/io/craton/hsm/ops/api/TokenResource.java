@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.core.id.SlotId;
 import static io.craton.hsm.ops.api.ChangeSummary.quote;
 import static io.craton.hsm.ops.api.SlotResource.inSlot;
 
@@ -10,6 +9,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.TokenSlots;
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.admin.TokenUsage;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows which keys and applications are the busiest. */
@@ -75,7 +74,8 @@ final class UsageResource {
     private static UsageView merged(TokenSlots slots, List<Outcome<TokenUsage>> tokens, String since, int limit) {
         List<UsageView.BusyKey> keys = new ArrayList<>();
         Map<KeyUser, Long> users = new TreeMap<>();
-        List<Integer> unavailable = new ArrayList<>(slots.silent().stream().map(SlotId::value).toList());
+        List<Integer> unavailable =
+                new ArrayList<>(slots.silent().stream().map(SlotId::value).toList());
         for (int i = 0; i < tokens.size(); i++) {
             int slot = slots.found().get(i).value();
             if (tokens.get(i) instanceof Outcome.Done<TokenUsage>(TokenUsage usage)) {

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.grpc;
 
+import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.api.Route;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.http.ListenerSettings;
-import io.craton.hsm.ops.http.OpenConnections;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
 import io.grpc.Attributes;
@@ -60,7 +60,7 @@ public final class GrpcListener implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(2);
 
     private final Streams streams = new Streams();
-    private final OpenConnections open = new OpenConnections();
+    private final OpenConnections open = OpenConnections.ofOperators();
     private final HealthReporter health;
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("craton-grpc", true), NioIoHandler.newFactory());

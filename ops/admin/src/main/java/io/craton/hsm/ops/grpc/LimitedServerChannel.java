@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.grpc;
 
-import io.craton.hsm.ops.http.OpenConnections;
+import io.craton.hsm.core.tls.OpenConnections;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;

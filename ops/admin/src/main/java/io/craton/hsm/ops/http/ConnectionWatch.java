@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.http;
 
+import io.craton.hsm.core.tls.OpenConnections;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,7 @@ import org.eclipse.jetty.util.thread.Scheduler;
 final class ConnectionWatch implements Connection.Listener {
     private static final Duration HANDSHAKE = Duration.ofSeconds(5);
 
-    private final OpenConnections open = new OpenConnections();
+    private final OpenConnections open = OpenConnections.ofOperators();
     private final Scheduler scheduler;
 
     ConnectionWatch(Scheduler scheduler) {

@@ -24,6 +24,7 @@ final class PeerSocket extends Socket {
     private static final int MAX_SILENCE_MILLIS = 60_000;
 
     private final SSLSocket tls;
+    private final Runnable identified;
     private final Runnable closed;
 
     /** Bytes read since the last response. Used only by the connection's thread. */
@@ -32,8 +33,12 @@ final class PeerSocket extends Socket {
     /** Null until the handshake. Used only by the connection's thread. */
     private @Nullable Peer peer;
 
-    /** @param closed runs on every call of {@link #close} */
-    PeerSocket(SSLSocket tls, Runnable closed) {
+    /**
+     * @param identified runs after a handshake with a client certificate
+     * @param closed runs on every call of {@link #close}
+     */
+    PeerSocket(SSLSocket tls, Runnable identified, Runnable closed) {
+        this.identified = identified;
         this.tls = tls;
         this.closed = closed;
     }
@@ -63,6 +68,9 @@ final class PeerSocket extends Socket {
             tls.startHandshake();
             known = new Peer(chain(), tls.getInetAddress());
             peer = known;
+            if (!known.chain().isEmpty()) {
+                identified.run();
+            }
         }
         Peer.serve(known);
     }

@@ -1,27 +1,27 @@
 package io.craton.hsm.ops.jmx;
 
+import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RenewableTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.rmi.server.RMIServerSocketFactory;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Accepts a limited number of TLS 1.3 connections on one address. Thread-safe. */
 final class PeerSockets implements RMIServerSocketFactory {
-    static final int MAX_CONNECTIONS = 32;
+    /** Each connection has a thread. The limit applies to those with a client certificate, and again to the others. */
+    static final int MAX_CONNECTIONS = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerSockets.class);
 
     private final InetAddress address;
     private final RenewableTls tls;
     private final boolean passwords;
-    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
+    private final OpenConnections open = new OpenConnections(MAX_CONNECTIONS, MAX_CONNECTIONS, MAX_CONNECTIONS);
     private volatile int port;
 
     /** @param passwords whether clients may sign in with a password, which makes the client certificate optional */
@@ -38,30 +38,27 @@ final class PeerSockets implements RMIServerSocketFactory {
 
     @Override
     public ServerSocket createServerSocket(int wanted) throws IOException {
-        ServerSocket listener = new ServerSocket(wanted, MAX_CONNECTIONS, address) {
+        ServerSocket listener = new ServerSocket(wanted, OpenConnections.MAX, address) {
             @Override
             public Socket accept() throws IOException {
-                while (true) {
-                    Socket plain = super.accept();
-                    if (free.tryAcquire()) {
-                        return secured(plain);
-                    }
-                    LOG.warn("refused a JMX connection: the limit of {} is reached", MAX_CONNECTIONS);
-                    plain.close();
-                }
+                Socket plain = super.accept();
+                open.opened(plain, plain.getInetAddress(), () -> abort(plain));
+                return secured(plain);
             }
         };
         port = listener.getLocalPort();
         return listener;
     }
 
+    private static void abort(Socket plain) {
+        try {
+            plain.close();
+        } catch (IOException e) {
+            LOG.debug("cannot close a JMX connection: {}", e.toString());
+        }
+    }
+
     private Socket secured(Socket plain) throws IOException {
-        AtomicBoolean open = new AtomicBoolean(true);
-        Runnable release = () -> {
-            if (open.compareAndSet(true, false)) {
-                free.release();
-            }
-        };
         try {
             SSLSocket secured = (SSLSocket) tls.context().getSocketFactory().createSocket(plain, null, true);
             secured.setUseClientMode(false);
@@ -71,9 +68,9 @@ final class PeerSockets implements RMIServerSocketFactory {
                 secured.setNeedClientAuth(true);
             }
             secured.setEnabledProtocols(new String[] {"TLSv1.3"});
-            return new PeerSocket(secured, release);
+            return new PeerSocket(secured, () -> open.identified(plain), () -> open.closed(plain));
         } catch (IOException e) {
-            release.run();
+            open.closed(plain);
             plain.close();
             throw e;
         }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Metrics of the whole cluster: quorum, Raft groups, nodes and tokens. */
 public final class ClusterMetrics {

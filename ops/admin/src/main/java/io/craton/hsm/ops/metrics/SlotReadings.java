@@ -1,8 +1,5 @@
 package io.craton.hsm.ops.metrics;
 
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.OptionalLong;
-import java.util.Set;
 import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.TokenDescription;
@@ -14,8 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

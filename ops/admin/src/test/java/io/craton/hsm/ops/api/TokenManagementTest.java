@@ -70,7 +70,8 @@ class TokenManagementTest {
         value(logIn(USER_PIN), Opened.class);
 
         assertThat(value(create("web", null), TokenChanged.class).slot()).isOne();
-        assertThat(reason(create("third", null))).startsWith("All 2 slots have a token. Remove the setting cluster.slots");
+        assertThat(reason(create("third", null)))
+                .startsWith("All 2 slots have a token. Remove the setting cluster.slots");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.ops.grpc.v1.AuditGrpc;
@@ -14,7 +15,6 @@ import io.craton.hsm.ops.grpc.v1.GetTreeRequest;
 import io.craton.hsm.ops.grpc.v1.ListSlotsRequest;
 import io.craton.hsm.ops.grpc.v1.SearchRequest;
 import io.craton.hsm.ops.grpc.v1.Slot;
-import io.craton.hsm.ops.http.OpenConnections;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

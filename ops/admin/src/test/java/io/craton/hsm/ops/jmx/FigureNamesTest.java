@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.jmx;
 
-import io.craton.hsm.actors.edge.InMemoryNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.OperationUse;
+import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;

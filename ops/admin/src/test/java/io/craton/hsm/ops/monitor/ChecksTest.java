@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.actors.TokenSlots;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.actors.TokenView.PinStanding;
 import io.craton.hsm.actors.admin.NodeAnswer;

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cli;
 
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -201,7 +201,8 @@ final class TokenBackupCommands {
                     .filter(it -> !it.at("/token/initialized").asBoolean(true))
                     .map(it -> it.path("slot").asInt())
                     .findFirst()
-                    .orElseThrow(() -> new CliException(ExitCode.FAILED, "no slot is empty; restore the token in another cluster"));
+                    .orElseThrow(() -> new CliException(
+                            ExitCode.FAILED, "no slot is empty; restore the token in another cluster"));
         }
 
         private void addSecret(RequestBody body) throws CliException {

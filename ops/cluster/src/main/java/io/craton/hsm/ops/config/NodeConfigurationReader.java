@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.config;
 
-import io.craton.hsm.core.id.SlotId;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;

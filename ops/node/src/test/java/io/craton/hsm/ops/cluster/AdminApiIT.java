@@ -152,7 +152,8 @@ class AdminApiIT {
         assertDone(api.post(slot + "/token", "{\"label\":\"api\",\"soPin\":\"" + SO_PIN + "\"}"));
         assertDone(api.put(slot + "/user-pin", "{\"soPin\":\"" + SO_PIN + "\",\"newPin\":\"" + USER_PIN + "\"}"));
         assertThat(api.get(slot).at("/token/label").asText()).isEqualTo("api");
-        assertThat(api.get("/api/v1/slots").at("/slots").findValuesAsText("label")).contains("api");
+        assertThat(api.get("/api/v1/slots").at("/slots").findValuesAsText("label"))
+                .contains("api");
 
         Reply wrong = api.post(slot + "/sessions", "{\"pin\":\"not the pin\"}");
         assertThat(wrong.status()).isEqualTo(422);

@@ -118,9 +118,7 @@ class CommandLineIT {
                 admin.done(filled(command));
             }
         }
-        assertThat(admin.json("token show --slot " + second)
-                        .at("/token/label")
-                        .asText())
+        assertThat(admin.json("token show --slot " + second).at("/token/label").asText())
                 .isEqualTo("second");
     }
 

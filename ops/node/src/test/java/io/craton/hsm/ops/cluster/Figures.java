@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,8 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
@@ -42,13 +39,6 @@ final class Figures implements AutoCloseable {
         this.cookies = directory.resolve("cookies");
         this.api = ApiClient.demo(cluster.home(), "n1");
         this.connectors.putAll(connectors);
-    }
-
-    private static int port(Path home, String node, String pattern) throws IOException {
-        Matcher port = Pattern.compile(pattern)
-                .matcher(Files.readString(home.resolve(node).resolve("node.conf")));
-        assertThat(port.find()).isTrue();
-        return Integer.parseInt(port.group(1));
     }
 
     private MBeanServerConnection beans(String node) throws IOException {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.keyring.unseal;
 
+import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -9,22 +10,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Receives the requests of other members while this node is sealed. Thread-safe. */
 public final class UnsealListener implements AutoCloseable {
-    /** Several for each of the other members, whose actor systems also connect. */
-    static final int MAX_CONNECTIONS = 64;
-
     private static final Logger LOG = LoggerFactory.getLogger(UnsealListener.class);
 
     private final ServerSocket server;
     private final MemberTls members;
     private final SealedNode node;
-    private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
+    private final OpenConnections open = OpenConnections.ofMembers();
     private final Thread acceptor =
             Thread.ofPlatform().daemon().name("craton-unseal").unstarted(this::accept);
 
@@ -40,7 +37,7 @@ public final class UnsealListener implements AutoCloseable {
         ServerSocket server = new ServerSocket();
         try {
             server.setReuseAddress(true);
-            server.bind(address);
+            server.bind(address, OpenConnections.MAX);
         } catch (IOException e) {
             server.close();
             throw new IOException(
@@ -57,11 +54,8 @@ public final class UnsealListener implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 Socket socket = server.accept();
-                if (connections.tryAcquire()) {
-                    Thread.ofVirtual().name("craton-unseal-peer").start(() -> serve(socket));
-                } else {
-                    socket.close();
-                }
+                open.opened(socket, socket.getInetAddress(), () -> MemberTls.close(socket));
+                Thread.ofVirtual().name("craton-unseal-peer").start(() -> serve(socket));
             } catch (IOException e) {
                 LOG.debug("cannot accept a connection: {}", e.toString());
             }
@@ -72,6 +66,7 @@ public final class UnsealListener implements AutoCloseable {
         Optional<SealedNode.Handled> handled = Optional.empty();
         try (Socket socket = MemberTls.withDeadline(accepted);
                 SSLSocket secured = members.handshake(socket, false)) {
+            var _ = open.identified(accepted);
             handled = handle(secured);
             if (handled.isPresent()) {
                 UnsealProtocol.write(
@@ -81,7 +76,7 @@ public final class UnsealListener implements AutoCloseable {
         } catch (IOException | ClusterKeyException e) {
             LOG.debug("a connection on the actor port failed: {}", e.toString());
         } finally {
-            connections.release();
+            open.closed(accepted);
             handled.ifPresent(it -> it.afterReply().run());
         }
     }

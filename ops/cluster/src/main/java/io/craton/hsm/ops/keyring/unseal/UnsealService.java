@@ -9,6 +9,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.core.tls.AddressBlock;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
@@ -16,6 +17,7 @@ import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Offer;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.OfferedShare;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,8 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,11 +70,10 @@ public final class UnsealService {
     private final SealedPeers peers;
     private final OperatorTrail trail;
     private final Duration shareLifetime;
-    private final Semaphore turn = new Semaphore(1, true);
 
-    /** Guarded by {@link #turn}, like the next field. */
     private final GuessLimiter limiter = new GuessLimiter(System::nanoTime);
 
+    /** Used only by the attempt whose turn it is. */
     private long noneSealedNanos = System.nanoTime() - RECHECK.toNanos();
 
     private UnsealService(
@@ -110,35 +109,36 @@ public final class UnsealService {
         }
     }
 
-    /** Blocks for several seconds. The caller closes the secret. */
+    /**
+     * Blocks for several seconds. The caller closes the secret.
+     *
+     * @param source the caller's IP address
+     */
     public Result submit(Secret secret, String source, String request) {
-        try {
-            if (!turn.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        InetAddress address = AddressBlock.parse(source);
+        try (GuessLimiter.Attempt attempt = limiter.begin(address)) {
+            if (attempt.delay().isPositive()) {
+                return new Refused(
+                        Reason.TOO_MANY_ATTEMPTS,
+                        "too many failed attempts; try again in "
+                                + (attempt.delay().toSeconds() + 1) + " s");
+            }
+            if (!attempt.awaitTurn(QUEUE_TIMEOUT)) {
                 return new Refused(Reason.TOO_MANY_ATTEMPTS, "other submissions are being checked; try again");
             }
+            return admit(secret, new Submission(new Actor.Person("", source), request, attempt));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Refused(Reason.UNAVAILABLE, "this node is stopping");
-        }
-        try {
-            return admit(secret, new Submission(new Actor.Person("", source), request));
         } catch (ClusterKeyException e) {
             LOG.warn("cannot check a submitted secret: {}", e.getMessage());
             return new Refused(Reason.UNAVAILABLE, "this node cannot read its key file; use another node");
-        } finally {
-            turn.release();
         }
     }
 
-    private record Submission(Actor.Person person, String request) {}
+    private record Submission(Actor.Person person, String request, GuessLimiter.Attempt attempt) {}
 
     private Result admit(Secret secret, Submission by) {
-        Duration delay = limiter.delay(by.person().source());
-        if (delay.isPositive()) {
-            return new Refused(
-                    Reason.TOO_MANY_ATTEMPTS,
-                    "too many failed attempts; try again in " + (delay.toSeconds() + 1) + " s");
-        }
         Optional<ProtectedKeyFile> present = file.get();
         if (present.isEmpty()) {
             return new Refused(Reason.NOT_SEALED, "this node's key file is not protected; use the sealed node");
@@ -253,7 +253,7 @@ public final class UnsealService {
     }
 
     private Result wrong(Act act, String detail, Submission by) {
-        limiter.failed(by.person().source());
+        by.attempt().wrong();
         if (trail.refusedAnonymous(by.person().source(), act, Reason.WRONG_SECRET.name(), detail, by.request())) {
             LOG.warn("rejected an attempt to unseal from {}: {}", by.person().source(), detail);
         }

@@ -1,13 +1,16 @@
 package io.craton.hsm.ops.keyring.unseal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -16,29 +19,74 @@ class UnsealLimitsTest {
 
     private final AtomicLong nanos = new AtomicLong(-1);
 
-    @Test
-    void delaysAnAddressAfterFiveFailuresButNotOthers() {
-        GuessLimiter limiter = new GuessLimiter(nanos::get);
-        for (int i = 0; i < GuessLimiter.SOURCE_BURST; i++) {
-            assertThat(limiter.delay("a")).isZero();
-            limiter.failed("a");
-        }
+    private final GuessLimiter limiter = new GuessLimiter(nanos::get);
 
-        assertThat(limiter.delay("a")).isEqualTo(GuessLimiter.SOURCE_INTERVAL);
-        assertThat(limiter.delay("b")).isZero();
-        nanos.addAndGet(GuessLimiter.SOURCE_INTERVAL.toNanos());
-        assertThat(limiter.delay("a")).isZero();
+    /** Makes a wrong guess if that is allowed, and returns the delay. */
+    private Duration guess(String address) {
+        try (GuessLimiter.Attempt attempt = limiter.begin(InetAddress.ofLiteral(address))) {
+            attempt.wrong();
+            return attempt.delay();
+        }
+    }
+
+    private void useUpFirstAttempts(String address) {
+        for (int i = 0; i < GuessLimiter.SOURCE_BURST; i++) {
+            assertThat(guess(address)).isZero();
+        }
     }
 
     @Test
-    void boundsTheFailuresOfManyAddresses() {
-        GuessLimiter limiter = new GuessLimiter(nanos::get);
-        for (int i = 0; i < GuessLimiter.TOTAL_BURST; i++) {
-            assertThat(limiter.delay("a" + i)).isZero();
-            limiter.failed("a" + i);
+    void delaysAnAddressAfterFiveFailuresButNotOthers() {
+        useUpFirstAttempts("2001:db8::1");
+
+        assertThat(guess("2001:db8::2")).isEqualTo(GuessLimiter.SOURCE_INTERVAL);
+        assertThat(guess("192.0.2.1")).isZero();
+        nanos.addAndGet(GuessLimiter.SOURCE_INTERVAL.toNanos());
+        assertThat(guess("2001:db8::1")).isZero();
+        nanos.addAndGet(GuessLimiter.MEMORY.toNanos());
+        useUpFirstAttempts("2001:db8::1");
+    }
+
+    @Test
+    void manyAddressesDelayEachOtherButNotAHolderWhoMistypes() {
+        for (int i = 1; i <= 200; i++) {
+            useUpFirstAttempts("192.0.2." + i);
+        }
+        nanos.addAndGet(GuessLimiter.SOURCE_INTERVAL.toNanos());
+
+        assertThat(guess("192.0.2.1")).isZero();
+        assertThat(guess("192.0.2.2")).isEqualTo(GuessLimiter.TOTAL_INTERVAL);
+        useUpFirstAttempts("192.0.2.201");
+    }
+
+    @Test
+    void correctSecretsAreNotCounted() {
+        for (int i = 0; i <= GuessLimiter.SOURCE_BURST; i++) {
+            limiter.begin(InetAddress.ofLiteral("192.0.2.1")).close();
         }
 
-        assertThat(limiter.delay("b")).isEqualTo(GuessLimiter.TOTAL_INTERVAL);
+        useUpFirstAttempts("192.0.2.1");
+    }
+
+    @Test
+    void aNetworkWithoutFailuresGoesFirst() throws InterruptedException {
+        useUpFirstAttempts("192.0.2.1");
+        List<String> served = new CopyOnWriteArrayList<>();
+        try (GuessLimiter.Attempt running = limiter.begin(InetAddress.ofLiteral("192.0.2.2"))) {
+            assertThat(running.awaitTurn(LIFETIME)).isTrue();
+            for (String address : List.of("192.0.2.3", "198.51.100.1")) {
+                Thread caller = Thread.ofPlatform().daemon().start(() -> {
+                    try (GuessLimiter.Attempt attempt = limiter.begin(InetAddress.ofLiteral(address))) {
+                        served.add(attempt.awaitTurn(LIFETIME) ? address : "timed out");
+                    } catch (InterruptedException e) {
+                        served.add("interrupted");
+                    }
+                });
+                await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+            }
+        }
+
+        await().untilAsserted(() -> assertThat(served).containsExactly("198.51.100.1", "192.0.2.3"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.core.tls.SilentConnections;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.random.ModuleRandom;
@@ -225,6 +226,17 @@ class UnsealServiceTest {
         assertThat(submit(n1, PASSPHRASE)).extracting("reason").isEqualTo(Reason.TOO_MANY_ATTEMPTS);
         assertThat(submit(n2, PASSPHRASE)).isEqualTo(new Accepted(0, 0, List.of(), List.of("n1", "n2"), List.of()));
         assertAllReleased();
+    }
+
+    @Test
+    void silentConnectionsDoNotKeepAPeerSealed() throws IOException {
+        KeyLock lock = passphrase();
+        UnsealService n1 = sealed("n1", lock);
+        sealed("n2", lock);
+
+        try (SilentConnections _ = SilentConnections.to(members.get(1).actorPort())) {
+            assertThat(submit(n1, PASSPHRASE)).isEqualTo(new Accepted(0, 0, List.of(), List.of("n1", "n2"), List.of()));
+        }
     }
 
     @Test

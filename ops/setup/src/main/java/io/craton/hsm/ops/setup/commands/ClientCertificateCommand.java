@@ -95,7 +95,8 @@ public final class ClientCertificateCommand extends FilesCommand {
         }
         List<String> numbers = List.of(text.split(",", -1));
         if (!numbers.stream().allMatch(number -> number.matches(SLOT) && Integer.parseInt(number) < SlotId.MAX_SLOTS)) {
-            throw usage("--slots must be 'all' or a comma-separated list of slot numbers from 0 to " + (SlotId.MAX_SLOTS - 1));
+            throw usage("--slots must be 'all' or a comma-separated list of slot numbers from 0 to "
+                    + (SlotId.MAX_SLOTS - 1));
         }
         return numbers.stream().distinct().toList();
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.join;
 
+import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,10 +9,6 @@ import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
@@ -25,8 +22,7 @@ final class JoinListener implements AutoCloseable {
     /** For the handshake together with the request, and again for the reply. */
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** A joining machine has one connection at a time. */
-    static final int MAX_CONNECTIONS = 32;
+    static final int MAX_CONNECTIONS = OpenConnections.MAX;
 
     private static final Duration ACCEPT_RETRY = Duration.ofMillis(100);
 
@@ -37,8 +33,8 @@ final class JoinListener implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Thread acceptor;
 
-    /** Oldest first. Guarded by itself. */
-    private final List<Socket> connections = new ArrayList<>();
+    /** A machine shows its join token only with its request, so all connections stay anonymous. */
+    private final OpenConnections open = new OpenConnections(MAX_CONNECTIONS, MAX_CONNECTIONS, 0);
 
     JoinListener(
             InetSocketAddress address,
@@ -64,24 +60,10 @@ final class JoinListener implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 Socket socket = server.accept();
-                admit(socket);
+                open.opened(socket, socket.getInetAddress(), () -> Deadline.abort(socket));
                 threads.execute(() -> serve(socket));
             } catch (IOException e) {
                 LockSupport.parkNanos(ACCEPT_RETRY.toNanos());
-            }
-        }
-    }
-
-    /** At the limit, the address with the most connections loses its oldest, so one host cannot keep others out. */
-    private void admit(Socket socket) {
-        synchronized (connections) {
-            connections.add(socket);
-            if (connections.size() > MAX_CONNECTIONS) {
-                List<InetAddress> sources =
-                        connections.stream().map(Socket::getInetAddress).toList();
-                InetAddress busiest =
-                        Collections.max(sources, Comparator.comparingInt(each -> Collections.frequency(sources, each)));
-                Deadline.abort(connections.remove(sources.indexOf(busiest)));
             }
         }
     }
@@ -98,9 +80,7 @@ final class JoinListener implements AutoCloseable {
         } catch (IOException e) {
             // Not logged, because anyone could fill the log. A joining machine reports the failure itself.
         } finally {
-            synchronized (connections) {
-                connections.remove(socket);
-            }
+            open.closed(socket);
         }
     }
 

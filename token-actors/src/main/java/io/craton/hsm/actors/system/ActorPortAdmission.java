@@ -1,0 +1,55 @@
+package io.craton.hsm.actors.system;
+
+import io.craton.hsm.core.tls.OpenConnections;
+import java.net.InetAddress;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.stream.StreamTcpException;
+import org.apache.pekko.stream.impl.FanIn;
+import org.apache.pekko.stream.impl.io.TLSActor;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Reports the connections of the actor port to {@link OpenConnections}. Artery shows neither a connection nor its
+ * address, but it creates each TLS engine in the constructor of the actor that serves the connection. So all
+ * connections count as one source, and the oldest anonymous one is closed.
+ * Thread-safe.
+ */
+final class ActorPortAdmission {
+    private final OpenConnections open = OpenConnections.ofMembers();
+
+    /**
+     * Counts the connection whose TLS engine this thread is creating.
+     *
+     * @return {@code watch}, extended so that its first success identifies the peer
+     */
+    WatchedEngine.Watch opened(WatchedEngine.Watch watch) {
+        ActorRef connection = actorUnderConstruction();
+        open.opened(connection, InetAddress.getLoopbackAddress(), () -> abort(connection));
+        AtomicBoolean isAnonymous = new AtomicBoolean(true);
+        return (session, decrypted) -> {
+            watch.inspect(session, decrypted);
+            if (isAnonymous.getAndSet(false)) {
+                // Members have no limit, and the end of a connection is not reported, so it is forgotten now.
+                open.closed(connection);
+            }
+        };
+    }
+
+    /** Reports a failed transport. Stopping the actor would leave the socket open. */
+    private static void abort(ActorRef connection) {
+        connection.tell(
+                new FanIn.OnError(TLSActor.TransportIn(), new StreamTcpException("too many anonymous connections")),
+                ActorRef.noSender());
+    }
+
+    private static ActorRef actorUnderConstruction() {
+        return CollectionConverters.asJava(ActorCell.contextStack().get()).stream()
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Pekko no longer creates TLS engines in an actor"))
+                .self();
+    }
+}
