@@ -45,6 +45,7 @@ tls:
     nodes: true
     operators: true
     applications: true
+  # Needs cert-manager and its csi-driver.
   certManager:
     enabled: false
     # Use this issuer for nothing else: each of its certificates is accepted as that of a node.

@@ -25,8 +25,8 @@ node {
 }
 tls {
   ca = "/etc/craton-hsm/trust/ca.pem"
-  certificate = {{ if $managed }}"/etc/craton-hsm/tls/"${POD_NAME}".pem"{{ else }}"/etc/craton-hsm/node.pem"{{ end }}
-  private-key = {{ if $managed }}"/etc/craton-hsm/tls/"${POD_NAME}".key"{{ else }}"/etc/craton-hsm/node.key"{{ end }}
+  certificate = {{ if $managed }}"/etc/craton-hsm/tls/tls.crt"{{ else }}"/etc/craton-hsm/node.pem"{{ end }}
+  private-key = {{ if $managed }}"/etc/craton-hsm/tls/tls.key"{{ else }}"/etc/craton-hsm/node.key"{{ end }}
   revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/ca.crl" ]` "none" $lists.nodes }}
 }
 gateway {

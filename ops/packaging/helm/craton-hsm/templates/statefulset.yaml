@@ -157,7 +157,6 @@ spec:
             - {name: cluster-key, mountPath: /etc/craton-hsm/key, readOnly: true}
             - {name: trust, mountPath: /etc/craton-hsm/trust, readOnly: true}
             {{- if .Values.tls.certManager.enabled }}
-            # The whole volume, because Kubernetes does not update a subPath when cert-manager renews a certificate.
             - {name: tls, mountPath: /etc/craton-hsm/tls, readOnly: true}
             {{- else }}
             # The container sees only its own private key.
@@ -183,17 +182,24 @@ spec:
             defaultMode: 288
         - name: tls
           {{- if .Values.tls.certManager.enabled }}
-          projected:
-            defaultMode: 288
-            sources:
-              {{- range until (int .Values.replicas) }}
-              - secret:
-                  name: {{ $name }}-{{ . }}-tls
-                  # A certificate that is not issued yet must not keep the other pods from starting.
-                  optional: true
-                  items:
-                    - {key: tls.crt, path: {{ $name }}-{{ . }}.pem}
-                    - {key: tls.key, path: {{ $name }}-{{ . }}.key}
+          {{- $manager := .Values.tls.certManager }}
+          {{- $hosts := list "${POD_NAME}" (printf "${POD_NAME}.%s" (include "craton-hsm.podDomain" .)) (include "craton-hsm.clientHost" .) (include "craton-hsm.adminHost" .) }}
+          # The driver generates the key for this pod alone. It is in no Secret.
+          csi:
+            driver: csi.cert-manager.io
+            readOnly: true
+            volumeAttributes:
+              csi.cert-manager.io/issuer-name: {{ required "tls.certManager.issuerRef.name is required with cert-manager" $manager.issuerRef.name | quote }}
+              csi.cert-manager.io/issuer-kind: {{ $manager.issuerRef.kind | quote }}
+              csi.cert-manager.io/issuer-group: {{ $manager.issuerRef.group | quote }}
+              csi.cert-manager.io/common-name: "${POD_NAME}"
+              csi.cert-manager.io/dns-names: {{ concat $hosts $manager.extraHosts | join "," | quote }}
+              csi.cert-manager.io/duration: {{ $manager.duration | quote }}
+              csi.cert-manager.io/key-usages: "digital signature,server auth,client auth"
+              csi.cert-manager.io/key-algorithm: ECDSA
+              csi.cert-manager.io/key-encoding: PKCS8
+              {{- with .Values.podSecurityContext.fsGroup }}
+              csi.cert-manager.io/fs-group: {{ int64 . | quote }}
               {{- end }}
           {{- else }}
           secret:

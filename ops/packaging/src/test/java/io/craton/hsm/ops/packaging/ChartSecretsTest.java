@@ -4,6 +4,7 @@ import static io.craton.hsm.ops.packaging.Manifests.at;
 import static io.craton.hsm.ops.packaging.Manifests.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.tls.PemFiles;
@@ -67,19 +68,21 @@ class ChartSecretsTest {
     }
 
     @Test
-    void aNodeAcceptsCertificatesFromCertManagerWithoutRevocationLists() throws Exception {
+    void withCertManagerAPodHasOnlyItsOwnKey() throws Exception {
         Manifests objects = Manifests.render(scratch, HelmChartTest.EVERYTHING).and(secrets);
-        for (JsonObject certificate : objects.all("Certificate")) {
-            Path node = home.resolve(at(certificate, "spec.commonName").getAsString());
-            assertThat(Containers.strings(list(certificate.get("spec"), "dnsNames")))
-                    .containsExactlyInAnyOrderElementsOf(names(node.resolve("node.pem")));
-            Path issued = Files.createTempDirectory(scratch, "issued");
-            Files.copy(node.resolve("node.pem"), issued.resolve("tls.crt"));
-            Files.copy(node.resolve("node.key"), issued.resolve("tls.key"));
-            objects = objects.and(
-                    Manifests.secret(at(certificate, "spec.secretName").getAsString(), issued));
-        }
+        JsonObject volume = list(objects.pod(), "volumes").stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(it -> it.get("name").getAsString().equals("tls"))
+                .findFirst()
+                .orElseThrow();
+        String hosts = at(volume, "csi.volumeAttributes")
+                .getAsJsonObject()
+                .get("csi.cert-manager.io/dns-names")
+                .getAsString();
 
+        assertThat(volume.keySet()).containsExactlyInAnyOrder("name", "csi");
+        assertThat(hosts.replace("${POD_NAME}", "hsm-1").split(","))
+                .containsExactlyInAnyOrderElementsOf(names(home.resolve("hsm-1/node.pem")));
         assertThat(load(objects).cluster().nodes()).hasSize(5);
     }
 
@@ -98,6 +101,9 @@ class ChartSecretsTest {
     private static NodeConfiguration load(Manifests objects) throws Exception {
         Path directory = Files.createTempDirectory(scratch, "p");
         PodVolumes volumes = PodVolumes.create(directory, "hsm-1", objects.pod(), objects);
+        // What the driver of cert-manager would write.
+        Files.copy(home.resolve("hsm-1/node.pem"), directory.resolve("tls/tls.crt"));
+        Files.copy(home.resolve("hsm-1/node.key"), directory.resolve("tls/tls.key"));
         String text = Files.readString(directory.resolve("config/node.conf")).replace("${POD_NAME}", "\"hsm-1\"");
         for (PodVolumes.Mount mount : volumes.mounts(at(objects.pod(), "containers.0"))) {
             text = text.replace(

@@ -30,8 +30,6 @@ record PodVolumes(Path directory, String podName, JsonObject pod) {
                 write(root, entries(objects, "ConfigMap", at(volume, "configMap.name")));
             } else if (volume.has("secret")) {
                 write(root, entries(objects, "Secret", at(volume, "secret.secretName")));
-            } else if (volume.has("projected")) {
-                write(root, projected(objects, volume.get("projected")));
             }
         }
         Files.createDirectories(directory.resolve("data"));
@@ -47,19 +45,6 @@ record PodVolumes(Path directory, String podName, JsonObject pod) {
         return entries;
     }
 
-    private static Map<String, byte[]> projected(Manifests objects, JsonElement volume) {
-        Map<String, byte[]> files = new TreeMap<>();
-        for (JsonElement source : list(volume, "sources")) {
-            Map<String, byte[]> entries = entries(objects, "Secret", at(source, "secret.name"));
-            for (JsonElement item : list(at(source, "secret"), "items")) {
-                files.put(
-                        at(item, "path").getAsString(),
-                        entries.get(at(item, "key").getAsString()));
-            }
-        }
-        return files;
-    }
-
     private static void write(Path root, Map<String, byte[]> files) throws IOException {
         Path version = Files.createDirectory(root.resolve("..1"));
         Files.createSymbolicLink(root.resolve("..data"), version.getFileName());
@@ -73,11 +58,7 @@ record PodVolumes(Path directory, String podName, JsonObject pod) {
     void applyOwnership() {
         for (JsonElement element : list(pod, "volumes")) {
             JsonObject volume = element.getAsJsonObject();
-            int mode = Stream.of("secret", "projected")
-                    .filter(volume::has)
-                    .map(type -> at(volume, type + ".defaultMode").getAsInt() | 0440)
-                    .findFirst()
-                    .orElse(0644);
+            int mode = volume.has("secret") ? at(volume, "secret.defaultMode").getAsInt() | 0440 : 0644;
             String root = directory.resolve(volume.get("name").getAsString()).toString();
             Result.of("find", root, "-type", "f", "-exec", "chmod", Integer.toOctalString(mode), "{}", "+")
                     .succeeds();
