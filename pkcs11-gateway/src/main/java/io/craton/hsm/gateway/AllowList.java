@@ -1,5 +1,8 @@
 package io.craton.hsm.gateway;
 
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
@@ -78,11 +81,25 @@ public final class AllowList {
         return local.stream().anyMatch(entry -> !entry.isBlocked());
     }
 
+    /** Whether a TLS handshake may accept this certificate without a CA. {@link #admit} decides on its holder. */
+    boolean isEnrolled(X509Certificate certificate) {
+        Instant now = Instant.now();
+        return !now.isBefore(certificate.getNotBefore().toInstant())
+                && !now.isAfter(certificate.getNotAfter().toInstant())
+                && EnrolledClients.applicationFingerprint(certificate)
+                        .map(Credential.Enrolled::new)
+                        .filter(entries::containsKey)
+                        .isPresent();
+    }
+
     /** May look up the groups of a local user in the system's database. */
     Verdict admit(ClientIdentity client) {
         return switch (client) {
             case ClientIdentity.Local it -> admitLocal(it);
             case ClientIdentity.Remote it -> admitRemote(it);
+            case ClientIdentity.Enrolled(String fingerprint, String address) ->
+                decide(Stream.ofNullable(entries.get(new Credential.Enrolled(fingerprint))), address, SlotSet.ALL)
+                        .orElse(UNKNOWN);
         };
     }
 

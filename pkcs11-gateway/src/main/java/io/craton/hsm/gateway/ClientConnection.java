@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway;
 
+import io.craton.hsm.core.tls.EnrolledClients;
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
@@ -69,6 +70,10 @@ sealed interface ClientConnection {
         @Override
         public ClientIdentity identity() throws IOException {
             X509Certificate certificate = channel.peerCertificate();
+            Optional<String> enrolled = EnrolledClients.applicationFingerprint(certificate);
+            if (enrolled.isPresent()) {
+                return new ClientIdentity.Enrolled(enrolled.get(), channel.address());
+            }
             return new ClientIdentity.Remote(
                     certificate.getSubjectX500Principal().getName(),
                     CommonName.of(certificate),

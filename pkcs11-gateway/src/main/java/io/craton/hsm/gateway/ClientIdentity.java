@@ -13,4 +13,7 @@ sealed interface ClientIdentity {
      * @param issued the slots that the certificate names
      */
     record Remote(String subject, String commonName, SlotSet issued, String address) implements ClientIdentity {}
+
+    /** The holder of a self-signed certificate. Its subject proves nothing. */
+    record Enrolled(String fingerprint, String address) implements ClientIdentity {}
 }

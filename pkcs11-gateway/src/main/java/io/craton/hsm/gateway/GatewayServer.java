@@ -123,6 +123,9 @@ public final class GatewayServer implements AutoCloseable {
 
     private void begin() {
         settings.admission().attach(new Enforcement());
+        settings.network()
+                .ifPresent(network -> network.tls()
+                        .alsoTrust(certificate -> settings.admission().list().isEnrolled(certificate)));
         adaptSocket(settings.admission().list());
         scheduleSweep();
         acceptors.forEach(Acceptor::start);

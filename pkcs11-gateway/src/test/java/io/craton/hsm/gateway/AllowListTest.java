@@ -44,6 +44,12 @@ class AllowListTest {
     }
 
     @Test
+    void theWildcardDoesNotAdmitASelfSignedCertificate() {
+        assertThat(name(Registered.imported(ANY), new ClientIdentity.Enrolled("ab".repeat(32), "192.0.2.1")))
+                .isEqualTo(REFUSED);
+    }
+
+    @Test
     void importedEntriesKeepTheirOrderAndANewUserGoesBeforeAGroup() {
         Registered file = Registered.imported(
                 new Application("team", Set.of(), Set.of("staff"), FIRST),

@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.certificate;
 
+import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Identity;
@@ -42,27 +43,32 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
 
     private static final int DIGITAL_SIGNATURE = 0;
 
-    private final CertificateSettings settings;
-    private final RevocationLists revocationLists;
+    private final String provider;
+    private final Supplier<CertificateSettings> files;
     private final Supplier<CertificateRegistry> registry;
     private final Clock clock;
 
     /** Knows only the CAs and their revocation lists. */
     public CertificateAuthenticator(CertificateSettings settings, Clock clock) {
-        this(settings, () -> CertificateRegistry.BLANK, clock);
+        this(() -> settings, () -> CertificateRegistry.BLANK, clock);
     }
 
-    /** @param registry supplies the enrolled and revoked certificates in force */
-    public CertificateAuthenticator(CertificateSettings settings, Supplier<CertificateRegistry> registry, Clock clock) {
+    /**
+     * @param files supplies the current settings, so that a CA can be replaced; may throw {@link TlsFilesException} or
+     *     {@link IllegalArgumentException}, and all certificates of CAs are then refused
+     * @param registry supplies the enrolled and revoked certificates in force
+     */
+    public CertificateAuthenticator(
+            Supplier<CertificateSettings> files, Supplier<CertificateRegistry> registry, Clock clock) {
+        this.provider = files.get().provider();
+        this.files = files;
         this.registry = registry;
-        this.settings = settings;
-        this.revocationLists = new RevocationLists(settings.revocationLists());
         this.clock = clock;
     }
 
     @Override
     public String provider() {
-        return settings.provider();
+        return provider;
     }
 
     @Override
@@ -87,6 +93,8 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         } catch (IOException e) {
             return Identification.refused(
                     Reason.PROVIDER_UNAVAILABLE, "cannot read a revocation list: " + e.getMessage());
+        } catch (TlsFilesException | IllegalArgumentException e) {
+            return Identification.refused(Reason.PROVIDER_UNAVAILABLE, "cannot use the CAs: " + e.getMessage());
         }
     }
 
@@ -96,9 +104,10 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         Optional<EnrolledCertificate> enrolled = current.find(chain.getFirst());
         if (enrolled.isPresent()) {
             chain.getFirst().checkValidity(Date.from(clock.instant()));
-            return enrolled.get().revoked();
+            Optional<EnrolledCertificate.Origin> origin = enrolled.get().origin();
+            return enrolled.get().revoked() || (origin.isPresent() && files.get().hasWithdrawn(origin.get()));
         }
-        validate(chain, clock.instant());
+        validate(files.get(), chain, clock.instant());
         return current.isRevoked(name, chain.getFirst());
     }
 
@@ -120,24 +129,24 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         }
     }
 
-    private void validate(List<X509Certificate> chain, Instant now) throws GeneralSecurityException, IOException {
+    private static void validate(CertificateSettings settings, List<X509Certificate> chain, Instant now) throws GeneralSecurityException, IOException {
         Set<TrustAnchor> anchors = settings.authorities().stream()
                 .map(authority -> new TrustAnchor(authority, null))
                 .collect(Collectors.toSet());
         PKIXParameters parameters = new PKIXParameters(anchors);
         parameters.setDate(Date.from(now));
         if (settings.checksRevocation()) {
-            RevocationList.require(parameters, revocationLists.inForce(now));
+            RevocationList.require(parameters, new RevocationLists(settings.revocationLists()).inForce(now));
         } else {
             parameters.setRevocationEnabled(false);
         }
         PKIXCertPathValidatorResult result = (PKIXCertPathValidatorResult)
-                CertPathValidator.getInstance("PKIX").validate(path(chain), parameters);
+                CertPathValidator.getInstance("PKIX").validate(path(settings, chain), parameters);
         result.getTrustAnchor().getTrustedCert().checkValidity(Date.from(now));
     }
 
     /** The chain up to but excluding the first configured CA, because a trust anchor is not part of the path. */
-    private CertPath path(List<X509Certificate> chain) throws CertificateException {
+    private static CertPath path(CertificateSettings settings, List<X509Certificate> chain) throws CertificateException {
         List<X509Certificate> below = chain.stream()
                 .takeWhile(certificate -> !settings.authorities().contains(certificate))
                 .toList();

@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.certificate;
 
+import java.util.Optional;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.Check;
@@ -88,6 +89,11 @@ public final class CertificateCodec {
         write(out, certificate.createdBy());
         out.writeLong(certificate.createdMillis());
         out.writeBoolean(certificate.revoked());
+        out.writeBoolean(certificate.origin().isPresent());
+        if (certificate.origin().isPresent()) {
+            out.writeUTF(certificate.origin().get().issuer());
+            out.writeUTF(certificate.origin().get().serial());
+        }
     }
 
     private static EnrolledCertificate enrolled(DataInputStream in) throws IOException {
@@ -101,7 +107,10 @@ public final class CertificateCodec {
                 number(in),
                 operator(in),
                 number(in),
-                in.readBoolean());
+                in.readBoolean(),
+                in.readBoolean()
+                        ? Optional.of(new EnrolledCertificate.Origin(in.readUTF(), serial(in, false)))
+                        : Optional.empty());
     }
 
     private static void write(DataOutputStream out, CertificateRevocation revocation) throws IOException {

@@ -43,9 +43,12 @@ public record CertificateRegistry(
     }
 
     private boolean isCovered(String name, X509Certificate certificate) {
-        String serial = certificate.getSerialNumber().toString(16);
-        long notBefore = certificate.getNotBefore().getTime();
-        return revocations.stream().anyMatch(revocation -> revocation.covers(name, serial, notBefore));
+        return isCovered(name, certificate.getSerialNumber().toString(16), certificate.getNotBefore().getTime());
+    }
+
+    /** Whether a certificate of a CA is revoked. */
+    public boolean isCovered(String name, String serial, long notBeforeMillis) {
+        return revocations.stream().anyMatch(revocation -> revocation.covers(name, serial, notBeforeMillis));
     }
 
     public boolean hasRoomToEnrol(long atMillis) {

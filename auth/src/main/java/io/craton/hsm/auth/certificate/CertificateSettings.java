@@ -1,5 +1,7 @@
 package io.craton.hsm.auth.certificate;
 
+import java.security.GeneralSecurityException;
+import java.io.IOException;
 import io.craton.hsm.auth.OperatorId;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -38,6 +40,13 @@ public record CertificateSettings(
             throw new IllegalArgumentException("revocation-lists: expected 1 to " + MAX_REVOCATION_LISTS
                     + " DER files, found " + revocationLists.size());
         }
+    }
+
+    /** Whether the CA is no longer trusted, or has revoked the certificate. */
+    public boolean hasWithdrawn(EnrolledCertificate.Origin origin) throws GeneralSecurityException, IOException {
+        return authorities.stream()
+                        .noneMatch(it -> it.getSubjectX500Principal().getName().equals(origin.issuer()))
+                || new RevocationLists(revocationLists).serials().contains(origin.serial());
     }
 
     /** Settings that check revocation. */

@@ -1,5 +1,7 @@
 package io.craton.hsm.auth.certificate;
 
+import java.util.stream.Collectors;
+import java.util.Optional;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.Octets;
@@ -19,6 +21,7 @@ import java.util.Set;
  * @param fingerprint the SHA-256 of its encoding
  * @param serial in lower-case hexadecimal, without leading zeros
  * @param groups as for a certificate of a CA; sorted
+ * @param origin the certificate of a CA from which the holder has renewed this one, directly or in several steps
  */
 public record EnrolledCertificate(
         Octets fingerprint,
@@ -28,9 +31,13 @@ public record EnrolledCertificate(
         long notAfterMillis,
         OperatorId createdBy,
         long createdMillis,
-        boolean revoked) {
+        boolean revoked,
+        Optional<Origin> origin) {
     public static final Duration MAX_LIFETIME = Duration.ofDays(825);
     static final int MAX_SUBJECT_BYTES = 256;
+
+    /** A renewed certificate is revoked together with its origin, and ends when the CA is no longer trusted. */
+    public record Origin(String issuer, String serial) {}
 
     public EnrolledCertificate {
         groups = List.copyOf(groups);
@@ -61,7 +68,7 @@ public record EnrolledCertificate(
         SubjectNames names = SubjectNames.of(certificate);
         List<String> groups = names.groups().stream().sorted().toList();
         return new EnrolledCertificate(
-                fingerprint(certificate), names.commonName(), serial, groups, notAfter, by, nowMillis, false);
+                fingerprint(certificate), names.commonName(), serial, groups, notAfter, by, nowMillis, false, Optional.empty());
     }
 
     static Octets fingerprint(X509Certificate certificate) {
@@ -89,8 +96,28 @@ public record EnrolledCertificate(
         return !revoked && atMillis <= notAfterMillis;
     }
 
+    /** Whether the other certificate has the same subject, and therefore the same name and groups. */
+    public boolean hasSubjectOf(X509Certificate other) {
+        try {
+            return SubjectNames.of(other).groups().equals(Set.copyOf(groups));
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    /** This certificate as the renewal of one that the holder has signed in with. */
+    public EnrolledCertificate renewing(X509Certificate current, CertificateRegistry registry) {
+        Optional<Origin> from = registry.find(current)
+                .map(EnrolledCertificate::origin)
+                .orElseGet(() -> Optional.of(new Origin(
+                        current.getIssuerX500Principal().getName(),
+                        current.getSerialNumber().toString(16))));
+        return new EnrolledCertificate(
+                fingerprint, name, serial, groups, notAfterMillis, createdBy, createdMillis, revoked, from);
+    }
+
     EnrolledCertificate asRevoked() {
         return new EnrolledCertificate(
-                fingerprint, name, serial, groups, notAfterMillis, createdBy, createdMillis, true);
+                fingerprint, name, serial, groups, notAfterMillis, createdBy, createdMillis, true, origin);
     }
 }

@@ -1,5 +1,8 @@
 package io.craton.hsm.auth.certificate;
 
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.Set;
 import io.craton.hsm.core.tls.RevocationList;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,10 +19,10 @@ import java.util.List;
  * list is unreadable or has expired, even by a second, the whole set is unusable. The path validation of the JDK alone
  * would accept a list for 15 minutes after it expires.
  */
-final class RevocationLists {
+public final class RevocationLists {
     private final List<Path> files;
 
-    RevocationLists(List<Path> files) {
+    public RevocationLists(List<Path> files) {
         this.files = files;
     }
 
@@ -30,13 +33,27 @@ final class RevocationLists {
     List<X509CRL> inForce(Instant now) throws GeneralSecurityException, IOException {
         List<X509CRL> lists = new ArrayList<>(files.size());
         for (Path file : files) {
-            lists.add(read(file, now));
+            for (X509CRL list : RevocationList.readAll(file)) {
+                lists.add(current(list, file, now));
+            }
         }
         return lists;
     }
 
-    private static X509CRL read(Path file, Instant now) throws GeneralSecurityException, IOException {
-        X509CRL list = RevocationList.read(file);
+    /** The serial numbers on all lists, whatever their dates, in lower-case hexadecimal without leading zeros. */
+    public Set<String> serials() throws GeneralSecurityException, IOException {
+        Set<String> serials = new HashSet<>();
+        for (Path file : files) {
+            for (X509CRL list : RevocationList.readAll(file)) {
+                Optional.ofNullable(list.getRevokedCertificates())
+                        .ifPresent(entries -> entries.forEach(
+                                entry -> serials.add(entry.getSerialNumber().toString(16))));
+            }
+        }
+        return serials;
+    }
+
+    private static X509CRL current(X509CRL list, Path file, Instant now) throws CRLException {
         Date next = list.getNextUpdate();
         if (next == null) {
             throw new CRLException("revocation list has no expiry date: " + file.getFileName());

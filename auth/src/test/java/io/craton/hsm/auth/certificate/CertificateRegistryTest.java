@@ -5,6 +5,7 @@ import static io.craton.hsm.auth.certificate.CertificateRegistry.MAX_REVOCATIONS
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.util.Optional;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.certificate.CertificateEvent.Enrolled;
 import io.craton.hsm.auth.certificate.CertificateEvent.Revoked;
@@ -39,7 +40,8 @@ class CertificateRegistryTest {
                 9_000,
                 by,
                 1_000,
-                false);
+                false,
+                Optional.of(new EnrolledCertificate.Origin("CN=Craton HSM operators CA", "ab")));
     }
 
     private static CertificateRegistry after(List<CertificateEvent> events) {

@@ -83,6 +83,12 @@ public enum AdminOperation {
             "/api/v1/cluster",
             VIEW_STATUS,
             "Show all nodes and groups, and how many more nodes may fail"),
+    CLIENT_CERTIFICATE_LIST(
+            "client-certificate.list",
+            GET,
+            "/api/v1/cluster/client-certificates",
+            VIEW_STATUS,
+            "List the certificates that operators and applications use, and when they expire"),
     ALERT_LIST("alert.list", GET, "/api/v1/alerts", VIEW_STATUS, "List the active alerts of the whole cluster"),
     CLUSTER_UPGRADE(
             "cluster.upgrade",
@@ -886,6 +892,13 @@ public enum AdminOperation {
             "/api/v1/operators/certificates",
             MANAGE_OPERATORS,
             "Enrol a self-signed certificate of an operator",
+            Trait.APPROVAL),
+    OPERATOR_CERTIFICATE_RENEW(
+            "operator-certificate.renew",
+            POST,
+            "/api/v1/operators/certificates/renewal",
+            VIEW_STATUS,
+            "Renew the certificate that you signed in with",
             Trait.APPROVAL),
     OPERATOR_CERTIFICATE_REVOKE(
             "operator-certificate.revoke",

@@ -12,6 +12,9 @@ public sealed interface Credential {
     /** @param subject the whole subject of a client certificate, as {@link X500Principal#getName()} formats it */
     record Subject(String subject) implements Credential {}
 
+    /** A self-signed client certificate, which needs no CA, by its SHA-256 digest in lower-case hexadecimal. */
+    record Enrolled(String fingerprint) implements Credential {}
+
     /** @param user the name or numeric ID of a user on a node's machine */
     record UnixUser(String user) implements Credential {}
 
@@ -35,6 +38,9 @@ public sealed interface Credential {
             throw new IllegalArgumentException(
                     "a credential needs a name; for a wildcard, use any-certificate or any-local-user");
         }
+        if (credential instanceof Enrolled(String fingerprint) && !fingerprint.matches("[0-9a-f]{64}")) {
+            throw new IllegalArgumentException("a certificate is named by its SHA-256 digest, in 64 lower-case digits");
+        }
         return credential instanceof Subject(String subject) ? new Subject(normalised(subject)) : credential;
     }
 
@@ -44,13 +50,14 @@ public sealed interface Credential {
         return switch (text.contains(":") ? text.substring(0, text.indexOf(':') + 1) : text) {
             case "cn:" -> new CommonName(value);
             case "subject:" -> new Subject(value);
+            case "certificate:" -> new Enrolled(value);
             case "user:" -> new UnixUser(value);
             case "group:" -> new UnixGroup(value);
             case "any-certificate" -> new AnyCertificate();
             case "any-local-user" -> new AnyLocalUser();
             default ->
                 throw new IllegalArgumentException("a credential is cn:NAME, subject:SUBJECT, user:NAME, group:NAME,"
-                        + " any-certificate or any-local-user");
+                        + " certificate:SHA256, any-certificate or any-local-user");
         };
     }
 
@@ -67,6 +74,7 @@ public sealed interface Credential {
         return switch (this) {
             case CommonName(String name) -> "cn:" + name;
             case Subject(String subject) -> "subject:" + subject;
+            case Enrolled(String fingerprint) -> "certificate:" + fingerprint;
             case UnixUser(String user) -> "user:" + user;
             case UnixGroup(String group) -> "group:" + group;
             case AnyCertificate _ -> "any-certificate";
@@ -79,6 +87,7 @@ public sealed interface Credential {
         return switch (this) {
             case CommonName(String name) -> "certificate with common name " + name;
             case Subject(String subject) -> "certificate with subject " + subject;
+            case Enrolled(String fingerprint) -> "self-signed certificate with SHA-256 " + fingerprint;
             case UnixUser(String user) -> "Unix user " + user;
             case UnixGroup(String group) -> "Unix group " + group;
             case AnyCertificate _ -> "any other valid client certificate";

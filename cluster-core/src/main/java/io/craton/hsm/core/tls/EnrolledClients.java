@@ -1,5 +1,9 @@
 package io.craton.hsm.core.tls;
 
+import java.security.cert.CertificateEncodingException;
+import io.craton.hsm.core.Sha256;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.io.ByteArrayInputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +20,9 @@ public final class EnrolledClients extends X509ExtendedTrustManager {
     /** The issuer to write into such a certificate. Browsers offer only certificates of an issuer that the server names. */
     public static final String ISSUER = "CN=Craton HSM enrolled operators";
 
+    /** The issuer to write into such a certificate of an application. It marks its subject as unverified. */
+    public static final String APPLICATION_ISSUER = "CN=Craton HSM enrolled applications";
+
     /** Carries {@link #ISSUER} into the handshake, because the JDK takes the names from certificates. Nothing trusts it. */
     private static final X509Certificate ISSUER_NAME = parse("""
             -----BEGIN CERTIFICATE-----
@@ -31,12 +38,34 @@ public final class EnrolledClients extends X509ExtendedTrustManager {
             -----END CERTIFICATE-----
             """);
 
+    private final TlsUse use;
     private final X509ExtendedTrustManager authorities;
     private final Predicate<X509Certificate> isEnrolled;
+    private final Consumer<X509Certificate> accepted;
 
-    EnrolledClients(X509ExtendedTrustManager authorities, Predicate<X509Certificate> isEnrolled) {
+    EnrolledClients(
+            TlsUse use,
+            X509ExtendedTrustManager authorities,
+            Predicate<X509Certificate> isEnrolled,
+            Consumer<X509Certificate> accepted) {
+        this.use = use;
         this.authorities = authorities;
         this.isEnrolled = isEnrolled;
+        this.accepted = accepted;
+    }
+
+    /**
+     * The SHA-256 digest of an application's self-signed certificate, in hexadecimal. Empty if the certificate claims to
+     * be from a CA.
+     */
+    public static Optional<String> applicationFingerprint(X509Certificate certificate) {
+        try {
+            return certificate.getIssuerX500Principal().getName().equals(APPLICATION_ISSUER)
+                    ? Optional.of(Sha256.hex(certificate.getEncoded()))
+                    : Optional.empty();
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a parsed certificate has an encoding", e);
+        }
     }
 
     private static X509Certificate parse(String pem) {
@@ -60,6 +89,7 @@ public final class EnrolledClients extends X509ExtendedTrustManager {
                 throw e;
             }
         }
+        accepted.accept(chain[0]);
     }
 
     @Override
@@ -99,6 +129,9 @@ public final class EnrolledClients extends X509ExtendedTrustManager {
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         X509Certificate[] issuers = authorities.getAcceptedIssuers();
+        if (use != TlsUse.ADMIN) {
+            return issuers;
+        }
         X509Certificate[] all = Arrays.copyOf(issuers, issuers.length + 1);
         all[issuers.length] = ISSUER_NAME;
         return all;

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.tls;
 
+import java.util.function.Consumer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ public final class RenewableTls {
     private final X509ExtendedTrustManager trust = new CurrentTrustManager(this::current, (_, _, _) -> true);
 
     private volatile Predicate<X509Certificate> enrolled = _ -> false;
+    private volatile Consumer<X509Certificate> accepted = _ -> {};
     private volatile MemberKeys memberKeys = MemberKeys.NONE;
 
     /** Guarded by this, like the fields below. */
@@ -102,7 +104,7 @@ public final class RenewableTls {
         this.checkedNanos = nanos.getAsLong();
         this.triedNanos = checkedNanos;
         this.loaded = clock.instant();
-        this.material = TlsMaterial.read(use, files, loaded, this::isEnrolled);
+        this.material = TlsMaterial.read(use, files, loaded, this::withClients);
     }
 
     /** @throws TlsFilesException if the files cannot be used; see {@link TlsMaterial} */
@@ -110,7 +112,7 @@ public final class RenewableTls {
         return new RenewableTls(use, files, listener, InstantSource.system(), System::nanoTime);
     }
 
-    /** For {@link TlsUse#ADMIN}: also accepts these client certificates, which need not have a CA. */
+    /** Except for {@link TlsUse#NODE}: also accepts these client certificates, which need not have a CA. */
     public void alsoTrust(Predicate<X509Certificate> clients) {
         enrolled = clients;
     }
@@ -125,8 +127,15 @@ public final class RenewableTls {
         memberKeys = recorded;
     }
 
-    private boolean isEnrolled(X509Certificate certificate) {
-        return enrolled.test(certificate);
+    /** Except for {@link TlsUse#NODE}: reports each client certificate that a handshake accepts. Must not block. */
+    public void onClient(Consumer<X509Certificate> listener) {
+        accepted = listener;
+    }
+
+    private X509ExtendedTrustManager withClients(X509ExtendedTrustManager authorities) {
+        return use == TlsUse.NODE
+                ? authorities
+                : new EnrolledClients(use, authorities, it -> enrolled.test(it), it -> accepted.accept(it));
     }
 
     /** The latest valid material. */
@@ -154,7 +163,7 @@ public final class RenewableTls {
     private void load() {
         Instant now = clock.instant();
         try {
-            material = TlsMaterial.read(use, files, now, this::isEnrolled);
+            material = TlsMaterial.read(use, files, now, this::withClients);
             loaded = now;
             refusal = null;
             listener.renewed(use, material);

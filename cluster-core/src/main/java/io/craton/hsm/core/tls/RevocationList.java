@@ -34,7 +34,7 @@ public final class RevocationList {
     }
 
     /** Reads a file with several lists, one for each authority. The result has at least one. */
-    static List<X509CRL> readAll(Path file) throws IOException, CRLException, CertificateException {
+    public static List<X509CRL> readAll(Path file) throws IOException, CRLException, CertificateException {
         byte[] der;
         try (InputStream in = Files.newInputStream(file)) {
             der = in.readNBytes(MAX_BYTES + 1);

@@ -68,7 +68,7 @@ public final class TlsMaterial {
      * @throws TlsFilesException if a file is unreadable or malformed, a certificate is outside its validity period, the
      *     key does not match the certificate, or a node certificate is not issued by one of the CAs
      */
-    static TlsMaterial read(TlsUse use, TlsFiles files, Instant now, Predicate<X509Certificate> isEnrolled) {
+    static TlsMaterial read(TlsUse use, TlsFiles files, Instant now, UnaryOperator<X509ExtendedTrustManager> extend) {
         List<X509Certificate> authorities = PemFiles.certificates(files.authorities());
         List<X509Certificate> chain = PemFiles.certificates(files.certificate());
         checkTimes(files.certificate(), chain, now);
@@ -81,7 +81,7 @@ public final class TlsMaterial {
                 chain,
                 PemFiles.privateKey(files.privateKey(), chain.getFirst()),
                 authorities,
-                trust -> use == TlsUse.ADMIN ? new EnrolledClients(trust, isEnrolled) : trust);
+                extend);
     }
 
     private static void checkTimes(Path file, List<X509Certificate> certificates, Instant now) {

@@ -21,9 +21,13 @@ public final class TestAuthority {
     }
 
     public static TestAuthority create(Path folder, String name) {
+        return create(folder, name, name);
+    }
+
+    public static TestAuthority create(Path folder, String name, String commonName) {
         openssl(
                 folder,
-                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=" + name + " -keyout "
+                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=" + commonName.replace(" ", "\\ ") + " -keyout "
                         + name + ".key -out " + name + ".pem");
         return new TestAuthority(folder, name);
     }
@@ -53,7 +57,7 @@ public final class TestAuthority {
         return issue(node, "DNS:" + node, -1);
     }
 
-    private TlsFiles issue(String node, String alternativeNames, int days) {
+    public TlsFiles issue(String node, String alternativeNames, int days) {
         return issue("/CN=" + node, node, alternativeNames, days);
     }
 
@@ -143,7 +147,7 @@ public final class TestAuthority {
 
     private static void openssl(Path folder, String arguments) {
         List<String> command = new ArrayList<>(List.of("openssl"));
-        command.addAll(List.of(arguments.split(" ")));
+        command.addAll(List.of(arguments.split("(?<!\\\\) ")));
         try {
             Process process = new ProcessBuilder(command)
                     .directory(folder.toFile())

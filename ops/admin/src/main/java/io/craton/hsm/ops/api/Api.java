@@ -56,6 +56,7 @@ public final class Api {
                         new KeyProtectionResource(node).routes(),
                         new CeremonyResource(node).routes(),
                         UnsealResource.routes(() -> node.keyProtection().map(KeyProtectionService::unsealing)),
+                        new ClientCertificateResource(node).routes(),
                         new NodeResource(node, cluster).routes(),
                         new BackupResource(node).routes(),
                         new AuditResource(node).routes(),

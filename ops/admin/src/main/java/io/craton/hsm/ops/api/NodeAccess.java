@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -87,6 +88,11 @@ public interface NodeAccess {
 
     /** The active alerts. */
     AlertBoard alerts();
+
+    /** The certificates of operators and applications, with their expiry. */
+    default Optional<ClientCertificateService> clientCertificates() {
+        return Optional.empty();
+    }
 
     /** The heap and the memory budgets of this node. */
     default Optional<NodeMemory> memory() {

@@ -96,11 +96,15 @@ final class OperatorCertificateResource {
                                         "Revoke " + subject(revocation) + " and end their sign-ins"))))));
     }
 
-    private interface Work<R> {
+    interface Work<R> {
         RouteResult<R> with(OperatorSettingsService service) throws UnavailableException;
     }
 
     private <R> RouteResult<R> ifEnabled(Work<R> work) {
+        return ifEnabled(node, work);
+    }
+
+    static <R> RouteResult<R> ifEnabled(NodeAccess node, Work<R> work) {
         Optional<OperatorSettingsService> service = node.operatorSettings();
         try {
             if (service.isEmpty()) {
@@ -114,7 +118,7 @@ final class OperatorCertificateResource {
         }
     }
 
-    private static OperatorCertificates list(CertificateDuties duties) {
+    private OperatorCertificates list(CertificateDuties duties) {
         return new OperatorCertificates(
                 duties.registry().enrolled().stream()
                         .map(it -> entry(duties, it))
@@ -125,7 +129,7 @@ final class OperatorCertificateResource {
                         .toList());
     }
 
-    private static EnrolledEntry entry(CertificateDuties duties, EnrolledCertificate it) {
+    private EnrolledEntry entry(CertificateDuties duties, EnrolledCertificate it) {
         String unrevoked = it.isValid(System.currentTimeMillis()) ? "valid" : "expired";
         return new EnrolledEntry(
                 it.name(),
@@ -133,7 +137,7 @@ final class OperatorCertificateResource {
                 it.fingerprint().toHex(),
                 it.units(),
                 SettingsRoutes.labels(duties.rolesOf(it)),
-                it.revoked() ? "revoked" : unrevoked,
+                node.clientCertificates().map(all -> all.isRevoked(it)).orElse(it.revoked()) ? "revoked" : unrevoked,
                 OperatorEntry.time(it.notAfterMillis()),
                 it.createdBy().toString(),
                 OperatorEntry.time(it.createdMillis()));
@@ -177,7 +181,8 @@ final class OperatorCertificateResource {
             if (holder.isSamePerson(call.caller().id()) && !duties.isRenewal(certificate, call)) {
                 return RouteResult.refused(
                         ProblemKind.NOT_ALLOWED,
-                        "Under your own name, you can only renew the enrolled certificate that you signed in with, with the same groups. Ask another security officer.");
+                        "Under your own name, you can only renew the certificate that you signed in with, with the same"
+                                + " groups. Run 'craton-admin operator certificate renew', or ask another security officer.");
             }
             if (duties.rolesOf(certificate).isEmpty()) {
                 return RouteResult.refused(
@@ -189,7 +194,10 @@ final class OperatorCertificateResource {
                         ProblemKind.CONFLICT, "This certificate is already enrolled, or was revoked.");
             }
             return duties.registry().hasRoomToEnrol(certificate.createdMillis())
-                    ? RouteResult.of(certificate)
+                    ? RouteResult.of(
+                            duties.isRenewal(certificate, call)
+                                    ? certificate.renewing(call.chain().getFirst(), duties.registry())
+                                    : certificate)
                     : RouteResult.refused(
                             ProblemKind.FULL,
                             "The cluster can store " + CertificateRegistry.MAX_ENROLLED

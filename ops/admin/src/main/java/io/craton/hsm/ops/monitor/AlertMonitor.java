@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedState;
@@ -140,6 +141,7 @@ public final class AlertMonitor implements AutoCloseable {
 
     private void step() {
         Optional<AgreedState<SharedAlerts, AlertEvent>> available = state.get().filter(exchange::refresh);
+        available.flatMap(_ -> node.clientCertificates()).ifPresent(ClientCertificateService::refresh);
         pins.refresh(node.tokenChanges(), System.nanoTime());
         rotations.poll(node.tokenChanges(), isMetaLeader, System.nanoTime());
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
@@ -185,6 +187,7 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(replicaFindings());
         found.addAll(storage.ofFiles(now));
         found.addAll(expiry.check(now));
+        node.clientCertificates().ifPresent(clients -> found.addAll(expiry.check(clients, now)));
         if (settings.plainKeyFile()
                 && node.keyProtection()
                         .filter(KeyProtectionService::hasPlainFile)

@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.auth.certificate.UsedCertificates.Used;
+import io.craton.hsm.ops.operators.ClientCertificateService.State;
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
@@ -36,6 +39,9 @@ final class ExpiryCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryCheck.class);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** More alerts about clients would hide the others. The rest follow when these are renewed. */
+    static final int MAX_CLIENTS = 16;
 
     private record Validity(String what, Instant begin, Instant end) {}
 
@@ -86,6 +92,35 @@ final class ExpiryCheck {
                     .ifPresent(found::add);
         }
         return found;
+    }
+
+    /** The operators and applications whose latest certificate expires soon, or has expired in the last days. */
+    List<Finding> check(ClientCertificateService clients, Instant now) {
+        if (!clients.anyExpiresBefore(now.plus(notice))) {
+            return List.of();
+        }
+        return clients.list(now).stream()
+                .filter(it -> it.state() == State.VALID || it.state() == State.EXPIRED)
+                .flatMap(it -> check(it.certificate(), now).stream())
+                .limit(MAX_CLIENTS)
+                .toList();
+    }
+
+    private Optional<Finding> check(Used client, Instant now) {
+        String holder = (client.ofApplication() ? "application " : "operator ") + client.name();
+        String remedy = client.ofApplication()
+                ? " Renew it with 'craton-admin application certificate'."
+                : " While it is valid, its holder can run 'craton-admin operator certificate renew'.";
+        return check(
+                new Validity(
+                        "The certificate " + client.serial(),
+                        Instant.ofEpochMilli(client.notBeforeMillis()),
+                        Instant.ofEpochMilli(client.notAfterMillis())),
+                "use by the " + holder,
+                now,
+                // An operator who cannot sign in interrupts no service.
+                (kind, detail) -> Finding.shared(
+                        client.ofApplication() ? kind : AlertKind.CERTIFICATE_EXPIRING, holder, detail + remedy));
     }
 
     /** Reads the chain of the attestation key. If that fails, the last one is checked. */
@@ -144,11 +179,13 @@ final class ExpiryCheck {
     }
 
     private static List<Validity> ofList(Path file) throws IOException, GeneralSecurityException {
-        X509CRL list = RevocationList.read(file);
-        return Optional.ofNullable(list.getNextUpdate())
-                .map(end ->
-                        new Validity("The revocation list", list.getThisUpdate().toInstant(), end.toInstant()))
-                .stream()
+        return RevocationList.readAll(file).stream()
+                .filter(list -> list.getNextUpdate() != null)
+                .map(list -> new Validity(
+                        "The revocation list",
+                        list.getThisUpdate().toInstant(),
+                        list.getNextUpdate().toInstant()))
+                .distinct()
                 .toList();
     }
 }

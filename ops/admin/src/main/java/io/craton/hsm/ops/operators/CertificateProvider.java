@@ -42,16 +42,20 @@ public record CertificateProvider(
      */
     public static CertificateProvider of(Admin admin, OperatorSettingsService service) {
         AccessRules rules = service.lastKnown();
-        CertificateSettings settings = new CertificateSettings(
+        return new CertificateProvider(
+                new CertificateAuthenticator(() -> settings(admin), service.certificates()::current, Clock.systemUTC()),
+                rules.mapping(NAME),
+                rules.settings().policy().secondFactorOf(NAME),
+                rules.revision());
+    }
+
+    /** Reads the CAs' certificates from their file. Throws like {@link #of}. */
+    static CertificateSettings settings(Admin admin) {
+        return new CertificateSettings(
                 NAME,
                 Set.copyOf(PemFiles.certificates(admin.operators().authorities())),
                 admin.operators().revocationLists(),
                 !admin.operators().revocationLists().isEmpty());
-        return new CertificateProvider(
-                new CertificateAuthenticator(settings, service.certificates()::current, Clock.systemUTC()),
-                rules.mapping(NAME),
-                rules.settings().policy().secondFactorOf(NAME),
-                rules.revision());
     }
 
     /** This provider with the roles and the policy of other settings. */

@@ -8,6 +8,7 @@ import static io.craton.hsm.core.admin.AdminOperation.ROLE_GRANT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.admin.AdminOperation;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -78,7 +79,7 @@ class OperatorCertificateTest {
 
     @BeforeEach
     void start() throws Exception {
-        authority = TestAuthority.create(directory, "operators");
+        authority = TestAuthority.create(directory, "operators", "Craton HSM operators CA");
         files = new NodeFiles(directory)
                 .with("admin.port", "7100")
                 .with("admin.operators.authorities", "\"" + authority.certificate() + "\"")
@@ -244,6 +245,53 @@ class OperatorCertificateTest {
     @Test
     void anOfficerCannotEscapeTheRevocationListOfTheirCa() throws Exception {
         assertStatus(403, enrol(node.holder("lars", "officers"), "lars", selfSigned("/CN=lars/OU=officers")));
+    }
+
+    @Test
+    void anyOperatorRenewsTheirOwnCertificateWithoutTheCaButChangesNothingElse() throws Exception {
+        Caller wanda = node.holder("wanda", "viewers");
+        assertStatus(403, renew(wanda, "wanda", selfSigned("/OU=officers/CN=wanda")));
+        assertStatus(403, renew(wanda, "wanda", selfSigned("/OU=viewers/OU=unassigned/CN=wanda")));
+        assertStatus(403, renew(wanda, "vick", selfSigned("/OU=viewers/CN=vick")));
+
+        for (int i = 0; i < ClientCertificateResource.MAX_VALID_PER_OPERATOR; i++) {
+            Path renewed = selfSigned("/OU=viewers/CN=wanda");
+            assertStatus(200, renew(wanda, "wanda", renewed));
+            wanda = node.holder(List.of(parse(renewed)));
+        }
+
+        assertThat(renew(wanda, "wanda", selfSigned("/OU=viewers/CN=wanda")).toString())
+                .contains("too many valid ones");
+    }
+
+    @Test
+    void aRenewedCertificateEndsWithTheCertificateOrTheCaThatItCameFrom() throws Exception {
+        Path issued = authority.issueIn("ruth", "officers").certificate();
+        Path first = selfSigned("/OU=officers/CN=ruth");
+        Path second = selfSigned("/OU=officers/CN=ruth");
+        assertStatus(200, renew(node.holder(List.of(parse(issued))), "ruth", first));
+        assertStatus(200, enrol(node.holder(List.of(parse(first))), "ruth", second));
+        assertThat(isAccepted(second)).isTrue();
+
+        files = files.with("admin.operators.revocation-lists", "[\"" + authority.revoke(issued) + "\"]");
+        assertThat(isAccepted(first)).isFalse();
+        assertThat(isAccepted(second)).isFalse();
+
+        files = files.with("admin.operators.revocation-lists", "none");
+        TestAuthority next = TestAuthority.create(directory, "next");
+        Files.write(authority.certificate(), Files.readAllBytes(next.certificate()));
+        assertThat(isAccepted(second)).isFalse();
+
+        // The running node has read the new CA, whose holders renew their certificates there.
+        Caller external = node.holder(List.of(parse(next.issueIn("ruth", "officers").certificate())));
+        assertStatus(403, renew(external, "ruth", selfSigned("/OU=officers/CN=ruth")));
+    }
+
+    private Reply renew(Caller caller, String name, Path certificate) throws Exception {
+        return node.post(
+                caller,
+                AdminOperation.OPERATOR_CERTIFICATE_RENEW,
+                Map.of("name", name, "certificate", Files.readString(certificate)));
     }
 
     @Test

@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
             ApplicationCommands.Show.class,
             ApplicationCommands.Create.class,
             ApplicationCommands.Change.class,
+            ClientCertificateCommands.EnrolApplication.class,
             ApplicationCommands.AddGrant.class,
             ApplicationCommands.RemoveGrant.class,
             ApplicationCommands.Revoke.class,

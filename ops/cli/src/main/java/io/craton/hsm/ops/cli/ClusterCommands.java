@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             ClusterCommands.Status.class,
             ClusterCommands.Certificates.class,
+            ClientCertificateCommands.ListAll.class,
             TrafficCommand.class,
             ClusterCommands.Transfer.class,
             ClusterCommands.Drain.class,

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli;
 
+import java.security.MessageDigest;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemText;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Option;
 
 /** The options for a new key and its self-signed certificate, which are generated on this machine. */
 final class NewCertificate {
-    private static final int DEFAULT_DAYS = 90;
+    static final int DEFAULT_DAYS = 90;
     private static final int MAX_DAYS = 824;
     private static final int MIN_PASSWORD_LENGTH = 12;
     private static final int SERIAL_BYTES = 16;
@@ -83,29 +84,33 @@ final class NewCertificate {
     /** Replaces no file. */
     Written write(String name) throws CliException, IOException, GeneralSecurityException {
         List<Path> files = files(name);
-        Instant now = Instant.now();
         KeyPair keys = LocalIssuer.newKeyPair();
-        LocalIssuer writer = new LocalIssuer(
-                // Each certificate has a new key, so this is unique.
-                new BigInteger(1, Sha256.newDigest().digest(keys.getPublic().getEncoded()), 0, SERIAL_BYTES),
-                new X500Principal(EnrolledClients.ISSUER),
-                now.minus(CLOCK_SKEW),
-                now.plus(lifetime()));
-
-        byte[] certificate = writer.sign(
-                subject(name),
-                keys.getPublic(),
-                List.of(Extensions.SIGNS_DATA, Extensions.purposes(false, Extensions.CLIENT_AUTH)),
-                keys.getPrivate());
+        byte[] certificate = selfSigned(EnrolledClients.ISSUER, subject(name), keys, lifetime(days, DEFAULT_DAYS));
         if (pkcs12) {
-            PrivateFile.replace(files.getLast(), pkcs12(name, keys, certificate));
+            PrivateFile.replace(files.getLast(), pkcs12(name, keys, certificate, passwordFile));
         }
         PrivateFile.replace(files.get(1), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
         PrivateFile.replace(files.getFirst(), pem("CERTIFICATE", certificate));
         return new Written(files, Sha256.hex(certificate));
     }
 
-    private static byte[] pem(String label, byte[] der) {
+    /** A client certificate that the cluster can enrol. */
+    static byte[] selfSigned(String issuer, X500Principal subject, KeyPair keys, Duration lifetime)
+            throws GeneralSecurityException {
+        Instant now = Instant.now();
+        // A key may be certified several times.
+        MessageDigest unique = Sha256.newDigest();
+        unique.update(now.toString().getBytes(StandardCharsets.US_ASCII));
+        BigInteger serial = new BigInteger(1, unique.digest(keys.getPublic().getEncoded()), 0, SERIAL_BYTES);
+        return new LocalIssuer(serial, new X500Principal(issuer), now.minus(CLOCK_SKEW), now.plus(lifetime))
+                .sign(
+                        subject,
+                        keys.getPublic(),
+                        List.of(Extensions.SIGNS_DATA, Extensions.purposes(false, Extensions.CLIENT_AUTH)),
+                        keys.getPrivate());
+    }
+
+    static byte[] pem(String label, byte[] der) {
         return PemText.of(label, der).getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -134,11 +139,11 @@ final class NewCertificate {
         return files;
     }
 
-    private Duration lifetime() throws CliException {
+    static Duration lifetime(@Nullable Integer days, int otherwise) throws CliException {
         if (days != null && (days < 1 || days > MAX_DAYS)) {
             throw new CliException(ExitCode.USAGE, "--days must be between 1 and " + MAX_DAYS);
         }
-        return Duration.ofDays(days == null ? DEFAULT_DAYS : days);
+        return Duration.ofDays(days == null ? otherwise : days);
     }
 
     private X500Principal subject(String name) {
@@ -148,7 +153,7 @@ final class NewCertificate {
                         .collect(Collectors.joining()));
     }
 
-    private byte[] pkcs12(String name, KeyPair keys, byte[] certificate)
+    static byte[] pkcs12(String name, KeyPair keys, byte[] certificate, @Nullable String passwordFile)
             throws CliException, IOException, GeneralSecurityException {
         char[] password = SecretSource.readNew(passwordFile, "Password of the PKCS#12 file", "--password-file");
         try {

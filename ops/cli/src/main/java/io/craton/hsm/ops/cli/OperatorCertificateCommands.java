@@ -19,11 +19,12 @@ import picocli.CommandLine.Parameters;
 /** The {@code operator certificate} commands. */
 @Command(
         name = "certificate",
-        description = "Create, revoke and list the certificates with which operators sign in.",
+        description = "Create, renew, revoke and list the certificates with which operators sign in.",
         subcommands = {
             OperatorCertificateCommands.List.class,
             OperatorCertificateCommands.Create.class,
             OperatorCertificateCommands.Request.class,
+            ClientCertificateCommands.RenewOwn.class,
             OperatorCertificateCommands.Revoke.class
         })
 final class OperatorCertificateCommands {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
@@ -43,6 +44,7 @@ final class ClusterStates {
             AgreedOperators.KIND,
             AgreedSettings.KIND,
             OperatorCertificateService.KIND,
+            ClientCertificateService.KIND,
             AttestationService.KIND,
             ClusterUpgrade.KIND,
             KeyReplacement.KIND,
@@ -80,6 +82,7 @@ final class ClusterStates {
                         _ -> new SignInEvent.PendingDropped(List.of())),
                 AgreedSettings.journal(agreed, clusterKey),
                 OperatorCertificateService.journal(agreed),
+                ClientCertificateService.journal(agreed),
                 BackupRuns.journal(agreed),
                 BackupSchedule.journal(agreed),
                 new AgreedJournal<>(

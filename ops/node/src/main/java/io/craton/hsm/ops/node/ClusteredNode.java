@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -95,6 +96,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private final BackupScheduler backups;
     private final LocalNode local;
     private final AlertBoard alerts = new AlertBoard();
+    private final ClientCertificateService clientCertificates;
     private final AlertMonitor monitor;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     private final CompletableFuture<String> restart = new CompletableFuture<>();
@@ -159,6 +161,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 group -> Optional.ofNullable(serving)
                         .flatMap(parts -> parts.keys().left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised));
+        this.clientCertificates = foundation.watchClients(configuration, () -> Optional.ofNullable(serving));
         this.monitor = new AlertMonitor(
                 configuration,
                 access(),
@@ -380,6 +383,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public AlertBoard alerts() {
                 return alerts;
+            }
+
+            @Override
+            public Optional<ClientCertificateService> clientCertificates() {
+                return Optional.of(clientCertificates);
             }
 
             @Override

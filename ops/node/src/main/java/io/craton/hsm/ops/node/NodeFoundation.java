@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.operators.ClientCertificateService;
+import java.util.function.Supplier;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -108,6 +110,18 @@ record NodeFoundation(
                         configuration.node().dataDirectory().resolve("raft"),
                         tls)
                 .listeningOn(Hosts.SYSTEM.listenAddress(configuration.peerHost()));
+    }
+
+    /** From now on, notes the certificates with which operators and applications connect. */
+    ClientCertificateService watchClients(NodeConfiguration configuration, Supplier<Optional<ServingParts>> serving) {
+        ClientCertificateService clients = new ClientCertificateService(
+                configuration,
+                () -> serving.get().map(ServingParts::usedCertificates),
+                operatorSettings.certificates()::current,
+                () -> serving.get().map(parts -> parts.applications().current()));
+        certificates.admin().ifPresent(tls -> tls.onClient(it -> clients.accepted(false, it)));
+        certificates.gateway().ifPresent(tls -> tls.onClient(it -> clients.accepted(true, it)));
+        return clients;
     }
 
     static List<RaftPeer> peers(NodeConfiguration configuration) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.operators.ClientCertificateService;
+import io.craton.hsm.auth.certificate.UsedCertificates;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
@@ -389,6 +391,10 @@ final class ServingParts implements AutoCloseable {
 
     AgreedState<MemberKeys, MemberKeyService.Replaced> memberKeys() {
         return agreed.state(MemberKeyService.KIND);
+    }
+
+    AgreedState<UsedCertificates, ClientCertificateService.Added> usedCertificates() {
+        return agreed.state(ClientCertificateService.KIND);
     }
 
     /** The pending node removals. */

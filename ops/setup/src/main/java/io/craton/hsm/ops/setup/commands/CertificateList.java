@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.commands;
 
+import java.util.Optional;
 import io.craton.hsm.ops.cli.TextTable;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.pki.Authority;
@@ -27,24 +28,30 @@ final class CertificateList extends FilesCommand {
     void run() {
         TextTable table = new TextTable("TYPE", "NAME", "GROUPS OR SLOTS", "SERIAL", "EXPIRES", "STATE");
         try (Cluster cluster = open()) {
+            Optional<ClusterRevocations> revocations = ClusterRevocations.ask(cluster);
             for (Purpose purpose : Purpose.values()) {
                 addAuthority(table, cluster.authority(purpose), cluster.now());
             }
             for (Purpose purpose : Purpose.values()) {
                 for (Issued each : cluster.authority(purpose).records()) {
-                    if (all || (each.revoked() == null && each.expires().isAfter(cluster.now()))) {
+                    boolean isRevoked = each.revoked() != null
+                            || revocations.filter(it -> it.covers(purpose, each)).isPresent();
+                    if (all || (!isRevoked && each.expires().isAfter(cluster.now()))) {
                         table.row(
                                 purpose.holder(),
                                 each.subject().name(),
                                 String.join(",", each.subject().units()),
                                 Issued.hex(each.serial()),
                                 date(each.expires()).toString(),
-                                each.revoked() == null ? state(each.expires(), cluster.now()) : "revoked");
+                                isRevoked ? "revoked" : state(each.expires(), cluster.now()));
                     }
                 }
             }
+            print(table.toString());
+            if (revocations.isEmpty()) {
+                print("No node could be asked, so this list does not show what was revoked with craton-admin.");
+            }
         }
-        print(table.toString());
     }
 
     private static void addAuthority(TextTable table, Authority authority, Instant now) {

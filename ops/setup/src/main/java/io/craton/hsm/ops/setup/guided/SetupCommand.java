@@ -2,6 +2,8 @@ package io.craton.hsm.ops.setup.guided;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.setup.pki.Subject;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
@@ -137,11 +139,23 @@ public final class SetupCommand extends GuidedCommand {
         retry.until(Retry.REMOTE, () -> token.initialise(chosen));
         protection.apply(installation, retry, this::progress);
         saveAdminSettings(AdminApi.asClusterAdmin(installation));
+        introduceOperators(installation);
         NodeConf conf = installation.conf().orElseThrow();
         print(Summary.ofSetup(installation, conf, token));
         SafeFiles.delete(Operators.breakGlassFile(installation));
         SafeFiles.delete(unfinished(installation));
         invite(installation, conf.self());
+    }
+
+    /** The cluster warns of the expiry only of certificates that have been used. */
+    private void introduceOperators(Installation installation) {
+        for (Subject operator : Operators.FIRST) {
+            try {
+                var _ = new AdminApi(installation, operator.name()).read(AdminOperation.SIGN_IN_SHOW);
+            } catch (SetupException e) {
+                progress("No alert watches the certificate of " + operator.name() + " until it is used: " + e.getMessage());
+            }
+        }
     }
 
     private void saveAdminSettings(AdminApi api) {

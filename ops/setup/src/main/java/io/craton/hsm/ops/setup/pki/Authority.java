@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.setup.pki;
 
+import java.util.TreeSet;
+import java.util.Set;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
@@ -188,6 +190,7 @@ public final class Authority {
     public X509Certificate addSuccessor(Instant listEnd) {
         Signer current = signers().getFirst();
         if (successor().isEmpty()) {
+            SafeFiles.write(nextStart(), records().size() + "\n", Access.PRIVATE);
             generate(" " + now(), nextKey(), nextCertificate(), Access.PRIVATE);
         }
         X509Certificate next = successor().orElseThrow();
@@ -202,6 +205,38 @@ public final class Authority {
         return next;
     }
 
+    /** The holders of valid certificates who have none from the {@link #successor}, which must exist. */
+    public List<String> holdersLeftBehind() {
+        List<Issued> records = records();
+        int start = successorStart();
+        Set<String> moved = validHolders(records.subList(start, records.size()));
+        return validHolders(records.subList(0, start)).stream()
+                .filter(name -> !moved.contains(name))
+                .toList();
+    }
+
+    private Set<String> validHolders(List<Issued> records) {
+        return records.stream()
+                .filter(each -> each.revoked() == null && each.expires().isAfter(now()))
+                .map(each -> each.subject().name())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Marks the certificates that were issued before the {@link #successor}, which must exist, as revoked. */
+    public void revokePredecessors() {
+        List<Issued> records = new ArrayList<>(records());
+        records.subList(0, successorStart()).replaceAll(each -> each.revoked() == null ? each.revokedAt(now()) : each);
+        save(records);
+    }
+
+    private int successorStart() {
+        String text = SafeFiles.readText(nextStart()).strip();
+        if (!text.matches("\\d{1,9}") || Integer.parseInt(text) > records().size()) {
+            throw new SetupException(nextStart() + " is damaged; restore the file");
+        }
+        return Integer.parseInt(text);
+    }
+
     /** Makes the {@link #successor}, which must exist, the only CA. */
     public void dropPredecessor() {
         SafeFiles.write(certificateFile(), Pem.of(successor().orElseThrow()), publishedAccess);
@@ -209,6 +244,7 @@ public final class Authority {
             SafeFiles.move(nextKey(), keyFile());
         }
         SafeFiles.delete(nextCertificate());
+        SafeFiles.delete(nextStart());
     }
 
     /** The CA, followed by its successor once nodes are told to trust it. */
@@ -238,6 +274,11 @@ public final class Authority {
 
     private Path nextCertificate() {
         return directory.resolve("next.pem");
+    }
+
+    /** Has the number of records that precede those of the successor. */
+    private Path nextStart() {
+        return directory.resolve("next.start");
     }
 
     private Path nextKey() {

@@ -246,6 +246,33 @@ class CommandsTest {
     }
 
     @Test
+    void replacesTheCasOfApplicationsAndOperators() throws IOException {
+        program.init();
+        program.run("client-certificate", "web");
+        Path trusted = program.file("n3/applications");
+        Path old = keep("applications/web/client.pem");
+
+        program.run("ca", "add", "--applications");
+        assertThat(program.expect(1, "ca", "drop", "--applications")).contains("no certificate to web");
+        program.run("client-certificate", "web");
+        assertThat(verify(trusted, old)).contains(OK);
+        program.run("ca", "drop", "--applications");
+
+        assertThat(verify(trusted, old)).doesNotContain(OK);
+        assertThat(verify(trusted, program.file("applications/web/client.pem"))).contains(OK);
+
+        program.run("ca", "add", "--operators");
+        program.run("operator-certificate", "auditor");
+        program.run("ca", "drop", "--operators", "--force");
+
+        assertThat(verify(program.file("n3/operators"), program.file("operators/auditor.pem")))
+                .contains(OK);
+        assertThat(program.run("certificate", "list"))
+                .contains("auditor", "No node could be asked")
+                .doesNotContain("crypto-officer");
+    }
+
+    @Test
     void finishesAnInterruptedDrop() throws IOException {
         program.init();
         program.run("ca", "add");
