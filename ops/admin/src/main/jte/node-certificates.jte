@@ -3,6 +3,7 @@
 @import io.craton.hsm.ops.console.Frame
 @param Frame frame
 @param JsonNode cluster
+@param JsonNode clients
 @template.layout(frame = frame, lead = "The certificates that the reachable nodes present.", content = @`
 @template.nodeTabs(current = "/nodes/certificates")
 <table class="stack" aria-label="Certificates">
@@ -24,6 +25,21 @@
           <td class="wide-only">@template.ui.code(value = certificate.path("fingerprint").asText(), shown = Format.shortened(certificate.path("fingerprint").asText()), what = "the fingerprint of " + name)</td>
         </tr>
       @endfor
+    @endfor
+  </tbody>
+</table>
+<h2 id="clients">Operators and applications</h2>
+<p class="muted small">The 100 that expire first. A certificate of a CA is listed once it has been used. For all, run <code>craton-admin cluster client-certificates</code>.</p>
+<table class="stack" aria-labelledby="clients">
+  <thead><tr><th scope="col">Holder</th><th scope="col">State</th><th scope="col">Expires</th><th scope="col" class="wide-only">Serial number</th></tr></thead>
+  <tbody>
+    @for(JsonNode client : clients.path("certificates").valueStream().limit(100).toList())
+      <tr>
+        <th scope="row">${client.path("name").asText()}, ${client.path("type").asText()}</th>
+        <td data-label="State">${client.path("state").asText()}</td>
+        <td data-label="Expires">@template.ui.time(frame = frame, at = client.path("expires").asText())</td>
+        <td class="wide-only details">${Format.shortened(client.path("serial").asText())}</td>
+      </tr>
     @endfor
   </tbody>
 </table>

@@ -1,12 +1,12 @@
 package io.craton.hsm.gateway;
 
-import java.security.cert.X509Certificate;
-import java.time.Instant;
-import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.tls.EnrolledClients;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package io.craton.hsm.auth.certificate;
 
-import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.core.tls.RevocationList;
+import io.craton.hsm.core.tls.TlsFilesException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPath;
@@ -105,7 +105,8 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         if (enrolled.isPresent()) {
             chain.getFirst().checkValidity(Date.from(clock.instant()));
             Optional<EnrolledCertificate.Origin> origin = enrolled.get().origin();
-            return enrolled.get().revoked() || (origin.isPresent() && files.get().hasWithdrawn(origin.get()));
+            return enrolled.get().revoked()
+                    || (origin.isPresent() && files.get().hasWithdrawn(origin.get()));
         }
         validate(files.get(), chain, clock.instant());
         return current.isRevoked(name, chain.getFirst());
@@ -129,7 +130,8 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         }
     }
 
-    private static void validate(CertificateSettings settings, List<X509Certificate> chain, Instant now) throws GeneralSecurityException, IOException {
+    private static void validate(CertificateSettings settings, List<X509Certificate> chain, Instant now)
+            throws GeneralSecurityException, IOException {
         Set<TrustAnchor> anchors = settings.authorities().stream()
                 .map(authority -> new TrustAnchor(authority, null))
                 .collect(Collectors.toSet());
@@ -146,7 +148,8 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
     }
 
     /** The chain up to but excluding the first configured CA, because a trust anchor is not part of the path. */
-    private static CertPath path(CertificateSettings settings, List<X509Certificate> chain) throws CertificateException {
+    private static CertPath path(CertificateSettings settings, List<X509Certificate> chain)
+            throws CertificateException {
         List<X509Certificate> below = chain.stream()
                 .takeWhile(certificate -> !settings.authorities().contains(certificate))
                 .toList();

@@ -1,6 +1,5 @@
 package io.craton.hsm.auth.certificate;
 
-import java.util.Optional;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.Check;
@@ -11,6 +10,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The persisted format of the {@link CertificateRegistry} and its events, as a {@link SmallRecord}. Decoding validates

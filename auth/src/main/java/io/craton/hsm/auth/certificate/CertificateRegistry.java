@@ -43,7 +43,10 @@ public record CertificateRegistry(
     }
 
     private boolean isCovered(String name, X509Certificate certificate) {
-        return isCovered(name, certificate.getSerialNumber().toString(16), certificate.getNotBefore().getTime());
+        return isCovered(
+                name,
+                certificate.getSerialNumber().toString(16),
+                certificate.getNotBefore().getTime());
     }
 
     /** Whether a certificate of a CA is revoked. */

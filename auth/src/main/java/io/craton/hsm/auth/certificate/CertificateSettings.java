@@ -1,9 +1,9 @@
 package io.craton.hsm.auth.certificate;
 
-import java.security.GeneralSecurityException;
-import java.io.IOException;
 import io.craton.hsm.auth.OperatorId;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;

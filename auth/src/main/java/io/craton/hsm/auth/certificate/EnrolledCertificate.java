@@ -1,7 +1,5 @@
 package io.craton.hsm.auth.certificate;
 
-import java.util.stream.Collectors;
-import java.util.Optional;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.Octets;
@@ -13,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -68,7 +67,15 @@ public record EnrolledCertificate(
         SubjectNames names = SubjectNames.of(certificate);
         List<String> groups = names.groups().stream().sorted().toList();
         return new EnrolledCertificate(
-                fingerprint(certificate), names.commonName(), serial, groups, notAfter, by, nowMillis, false, Optional.empty());
+                fingerprint(certificate),
+                names.commonName(),
+                serial,
+                groups,
+                notAfter,
+                by,
+                nowMillis,
+                false,
+                Optional.empty());
     }
 
     static Octets fingerprint(X509Certificate certificate) {

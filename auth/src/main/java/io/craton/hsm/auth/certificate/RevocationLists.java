@@ -1,8 +1,5 @@
 package io.craton.hsm.auth.certificate;
 
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.Set;
 import io.craton.hsm.core.tls.RevocationList;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +9,10 @@ import java.security.cert.X509CRL;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Certificate revocation lists in files. They are read at every use, so a replaced file takes effect at once. If any

@@ -47,7 +47,8 @@ public record UsedCertificates(List<Used> certificates, long updatedMillis) {
                                 ofApplication,
                                 SubjectNames.of(certificate).commonName(),
                                 certificate.getSerialNumber().toString(16),
-                                EnrolledClients.applicationFingerprint(certificate).orElse(""),
+                                EnrolledClients.applicationFingerprint(certificate)
+                                        .orElse(""),
                                 certificate.getNotBefore().getTime(),
                                 certificate.getNotAfter().getTime()))
                         .filter(Used::isBounded);

@@ -5,7 +5,6 @@ import static io.craton.hsm.auth.certificate.CertificateRegistry.MAX_REVOCATIONS
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import java.util.Optional;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.certificate.CertificateEvent.Enrolled;
 import io.craton.hsm.auth.certificate.CertificateEvent.Revoked;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 

@@ -1,16 +1,16 @@
 package io.craton.hsm.core.tls;
 
-import java.security.cert.CertificateEncodingException;
 import io.craton.hsm.core.Sha256;
-import java.util.Optional;
-import java.util.function.Consumer;
 import java.io.ByteArrayInputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;

@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,11 +76,7 @@ public final class TlsMaterial {
             checkIssuer(files, chain, authorities, now);
         }
         return new TlsMaterial(
-                files,
-                chain,
-                PemFiles.privateKey(files.privateKey(), chain.getFirst()),
-                authorities,
-                extend);
+                files, chain, PemFiles.privateKey(files.privateKey(), chain.getFirst()), authorities, extend);
     }
 
     private static void checkTimes(Path file, List<X509Certificate> certificates, Instant now) {

@@ -27,8 +27,8 @@ public final class TestAuthority {
     public static TestAuthority create(Path folder, String name, String commonName) {
         openssl(
                 folder,
-                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=" + commonName.replace(" ", "\\ ") + " -keyout "
-                        + name + ".key -out " + name + ".pem");
+                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN="
+                        + commonName.replace(" ", "\\ ") + " -keyout " + name + ".key -out " + name + ".pem");
         return new TestAuthority(folder, name);
     }
 

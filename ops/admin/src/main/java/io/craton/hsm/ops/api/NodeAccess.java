@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -17,6 +16,7 @@ import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;

@@ -66,7 +66,11 @@ final class ClusterPages implements Area {
         return writer.answered(
                 get(request, AdminOperation.CLUSTER_SHOW),
                 frame,
-                value -> writer.page("node-certificates.jte", frame, Map.of("cluster", value)));
+                value -> writer.answered(
+                        get(request, AdminOperation.CLIENT_CERTIFICATE_LIST),
+                        frame,
+                        clients -> writer.page(
+                                "node-certificates.jte", frame, Map.of("cluster", value, "clients", clients))));
     }
 
     /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedState;
@@ -17,6 +16,7 @@ import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,7 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.auth.certificate.UsedCertificates.Used;
-import io.craton.hsm.ops.operators.ClientCertificateService.State;
-import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.auth.certificate.UsedCertificates.Used;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.RevocationList;
@@ -11,12 +9,13 @@ import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.operators.ClientCertificateService;
+import io.craton.hsm.ops.operators.ClientCertificateService.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

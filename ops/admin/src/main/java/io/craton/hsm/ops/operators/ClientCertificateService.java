@@ -121,7 +121,9 @@ public final class ClientCertificateService {
             known = noted.isEmpty() || !isChangedBy(latest, added)
                     ? latest
                     : state.get()
-                            .change(TIMEOUT, now -> new AgreedState.Change<>(List.of(new Added(added)), now.after(added)));
+                            .change(
+                                    TIMEOUT,
+                                    now -> new AgreedState.Change<>(List.of(new Added(added)), now.after(added)));
             noted.forEach(pending::remove);
         } catch (UnavailableException e) {
             LOG.debug("cannot exchange the certificates in use: {}", e.getMessage());
@@ -150,13 +152,15 @@ public final class ClientCertificateService {
         Predicate<Used> isRevoked = revocations(registry);
         known.after(new UsedCertificates(List.copyOf(pending), now.toEpochMilli())).certificates().stream()
                 .filter(it -> it.ofApplication()
-                        || registry.enrolled().stream().noneMatch(each -> each.serial().equals(it.serial())))
+                        || registry.enrolled().stream()
+                                .noneMatch(each -> each.serial().equals(it.serial())))
                 .forEach(it -> (isRevoked.test(it) ? revoked : others).add(it));
 
         List<Entry> entries = new ArrayList<>();
         revoked.forEach(it -> entries.add(new Entry(it, State.REVOKED)));
         others.forEach(it -> entries.add(new Entry(it, state(it, others, now))));
-        entries.removeIf(it -> it.certificate().notAfterMillis() < now.minus(UsedCertificates.KEPT).toEpochMilli());
+        entries.removeIf(it -> it.certificate().notAfterMillis()
+                < now.minus(UsedCertificates.KEPT).toEpochMilli());
         entries.sort(Comparator.comparingLong(it -> it.certificate().notAfterMillis()));
         return entries;
     }
@@ -185,7 +189,8 @@ public final class ClientCertificateService {
     }
 
     private Predicate<Used> revocations(CertificateRegistry registry) {
-        Set<String> ofOperators = serials(configuration.admin().map(it -> it.operators().revocationLists()));
+        Set<String> ofOperators =
+                serials(configuration.admin().map(it -> it.operators().revocationLists()));
         Set<String> ofApplications =
                 serials(configuration.gateway().network().map(NodeConfiguration.Network::revocationLists));
         Optional<ApplicationRegistry> registered = applications.get();
@@ -198,11 +203,13 @@ public final class ClientCertificateService {
     private static boolean isBlocked(Used certificate, ApplicationRegistry registry) {
         if (!certificate.fingerprint().isEmpty()) {
             Credential enrolled = new Credential.Enrolled(certificate.fingerprint());
-            return registry.applications().stream().noneMatch(it -> it.credentials().contains(enrolled));
+            return registry.applications().stream()
+                    .noneMatch(it -> it.credentials().contains(enrolled));
         }
         Credential name = new Credential.CommonName(certificate.name());
         return registry.applications().stream()
-                .anyMatch(it -> it.blocked().contains(name) || (it.revoked() && it.name().equals(certificate.name())));
+                .anyMatch(it -> it.blocked().contains(name)
+                        || (it.revoked() && it.name().equals(certificate.name())));
     }
 
     /** An unreadable list revokes nothing here, so that no alert is lost. */

@@ -8,7 +8,6 @@ import static io.craton.hsm.core.admin.AdminOperation.ROLE_GRANT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -20,6 +19,7 @@ import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.tls.PemFiles;
@@ -283,7 +283,8 @@ class OperatorCertificateTest {
         assertThat(isAccepted(second)).isFalse();
 
         // The running node has read the new CA, whose holders renew their certificates there.
-        Caller external = node.holder(List.of(parse(next.issueIn("ruth", "officers").certificate())));
+        Caller external =
+                node.holder(List.of(parse(next.issueIn("ruth", "officers").certificate())));
         assertStatus(403, renew(external, "ruth", selfSigned("/OU=officers/CN=ruth")));
     }
 

@@ -1,15 +1,13 @@
 package io.craton.hsm.ops.cli;
 
-import io.craton.hsm.ops.program.ExitCode;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.core.tls.PemText;
-import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.EnrolledClients;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.cli.ConnectionSettings.ClientKey;
+import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,7 +82,8 @@ final class ClientCertificateCommands {
                     .orElseThrow(() -> new CliException(ExitCode.USAGE, "you do not sign in with a certificate"));
             X509Certificate current = PemFiles.certificates(files.certificate()).getFirst();
             if (!current.getPublicKey().getAlgorithm().equals("EC")) {
-                throw new CliException(ExitCode.USAGE, "only certificates with an EC key can be renewed; ask their issuer");
+                throw new CliException(
+                        ExitCode.USAGE, "only certificates with an EC key can be renewed; ask their issuer");
             }
             KeyPair keys = new KeyPair(current.getPublicKey(), PemFiles.privateKey(files.privateKey(), current));
             byte[] renewed = NewCertificate.selfSigned(
@@ -103,8 +102,9 @@ final class ClientCertificateCommands {
         private int enrol(AdminClient client, String name, byte[] pem, Path file) throws CliException, IOException {
             Path draft = file.resolveSibling(file.getFileName() + ".renewed");
             PrivateFile.replace(draft, pem);
-            try (RequestBody body =
-                    new RequestBody().put("name", name).put("certificate", new String(pem, StandardCharsets.US_ASCII))) {
+            try (RequestBody body = new RequestBody()
+                    .put("name", name)
+                    .put("certificate", new String(pem, StandardCharsets.US_ASCII))) {
                 JsonNode reply = client.send(AdminOperation.OPERATOR_CERTIFICATE_RENEW, body);
                 PrivateFile.replace(file, pem);
                 Files.delete(draft);
@@ -113,7 +113,8 @@ final class ClientCertificateCommands {
                 if (e.isRefusal()) {
                     Files.delete(draft);
                 } else {
-                    note("When 'operator certificate list' shows the new certificate, rename " + draft + " to " + file + ".");
+                    note("When 'operator certificate list' shows the new certificate, rename " + draft + " to " + file
+                            + ".");
                 }
                 throw e;
             }
@@ -151,7 +152,10 @@ final class ClientCertificateCommands {
             try (RequestBody body =
                     new RequestBody().put("addCredentials", List.of("certificate:" + written.fingerprint()))) {
                 JsonNode reply = client.send(AdminOperation.APPLICATION_SET, body, name);
-                return done(reply, written.words() + " Give both files to " + name + ". " + reply.path("words").asText());
+                return done(
+                        reply,
+                        written.words() + " Give both files to " + name + ". "
+                                + reply.path("words").asText());
             } catch (CliException e) {
                 if (e.isRefusal()) {
                     written.delete();
@@ -162,7 +166,8 @@ final class ClientCertificateCommands {
             }
         }
 
-        private NewCertificate.Written write(Path directory) throws CliException, IOException, GeneralSecurityException {
+        private NewCertificate.Written write(Path directory)
+                throws CliException, IOException, GeneralSecurityException {
             List<Path> files = List.of(directory.resolve("client.pem"), directory.resolve("client.key"));
             for (Path file : files) {
                 if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -176,7 +181,9 @@ final class ClientCertificateCommands {
                     keys,
                     NewCertificate.lifetime(days, DEFAULT_DAYS));
             Files.createDirectories(directory);
-            PrivateFile.replace(files.getLast(), NewCertificate.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+            PrivateFile.replace(
+                    files.getLast(),
+                    NewCertificate.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
             PrivateFile.replace(files.getFirst(), NewCertificate.pem("CERTIFICATE", certificate));
             return new NewCertificate.Written(files, Sha256.hex(certificate));
         }

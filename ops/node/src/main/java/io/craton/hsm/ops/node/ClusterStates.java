@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
@@ -31,6 +30,7 @@ import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.operators.FormerTotpSeals;
 import io.craton.hsm.ops.operators.OperatorCertificateService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;

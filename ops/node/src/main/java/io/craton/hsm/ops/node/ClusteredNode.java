@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -48,6 +47,7 @@ import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.members.MemberKeysFile;
 import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.node.restore.PendingRevocations;
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;

@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.operators.ClientCertificateService;
-import java.util.function.Supplier;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -13,6 +11,7 @@ import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.upgrade.KnownLevel;
 import io.craton.hsm.raft.RaftPeer;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /** The components that live as long as the process, even when the {@link ServingParts} restart. */
 record NodeFoundation(

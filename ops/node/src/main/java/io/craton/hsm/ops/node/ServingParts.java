@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.operators.ClientCertificateService;
-import io.craton.hsm.auth.certificate.UsedCertificates;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
@@ -24,6 +22,7 @@ import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.actors.usage.KeyUseCollector;
+import io.craton.hsm.auth.certificate.UsedCertificates;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -60,6 +59,7 @@ import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.node.restore.PendingRevocations;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
+import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;

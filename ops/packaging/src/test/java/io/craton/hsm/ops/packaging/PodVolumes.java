@@ -14,7 +14,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The volumes of a pod as directories, laid out as the kubelet does it. */
 record PodVolumes(Path directory, String podName, JsonObject pod) {

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.setup.commands;
 
 import io.craton.hsm.ops.setup.cluster.ClientAuthority;
-import io.craton.hsm.ops.setup.pki.Purpose;
-import picocli.CommandLine.Option;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.NodeCertificates;
+import io.craton.hsm.ops.setup.pki.Purpose;
 import java.security.cert.X509Certificate;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code ca}: replaces the CA of the nodes, of the operators or of the applications. */
 @Command(

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.setup.commands;
 
-import java.util.Optional;
 import io.craton.hsm.ops.cli.TextTable;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.pki.Authority;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,7 +35,9 @@ final class CertificateList extends FilesCommand {
             for (Purpose purpose : Purpose.values()) {
                 for (Issued each : cluster.authority(purpose).records()) {
                     boolean isRevoked = each.revoked() != null
-                            || revocations.filter(it -> it.covers(purpose, each)).isPresent();
+                            || revocations
+                                    .filter(it -> it.covers(purpose, each))
+                                    .isPresent();
                     if (all || (!isRevoked && each.expires().isAfter(cluster.now()))) {
                         table.row(
                                 purpose.holder(),

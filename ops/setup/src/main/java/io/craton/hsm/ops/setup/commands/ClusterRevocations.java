@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.setup.commands;
 
-import io.craton.hsm.ops.program.ExitCode;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.cli.CliException;
 import io.craton.hsm.ops.cli.OperatorClient;
+import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Operators;
 import io.craton.hsm.ops.setup.pki.Issued;
@@ -34,15 +34,18 @@ record ClusterRevocations(Operators files, JsonNode operators, JsonNode applicat
                 .filter(name -> Files.exists(files.keyFile(name)))
                 .toList();
         Path authorities = cluster.authority(Purpose.NODES).certificateFile();
-        for (String url : cluster.nodes().stream().flatMap(it -> it.adminUrl().stream()).toList()) {
+        for (String url :
+                cluster.nodes().stream().flatMap(it -> it.adminUrl().stream()).toList()) {
             for (String name : names) {
                 OperatorClient client =
                         new OperatorClient(url, authorities, files.certificateFile(name), files.keyFile(name));
                 try {
                     return Optional.of(new ClusterRevocations(
                             files,
-                            client.call(AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of()).orElseThrow(),
-                            client.call(AdminOperation.APPLICATION_LIST_REGISTERED, Map.of()).orElseThrow()));
+                            client.call(AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of())
+                                    .orElseThrow(),
+                            client.call(AdminOperation.APPLICATION_LIST_REGISTERED, Map.of())
+                                    .orElseThrow()));
                 } catch (CliException e) {
                     if (e.exitCode() == ExitCode.UNAVAILABLE) {
                         break; // this node is down; otherwise the operator was refused

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.setup.guided;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.setup.pki.Subject;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
@@ -18,6 +17,7 @@ import io.craton.hsm.ops.setup.files.DirectoryLock;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.join.AdminApi;
+import io.craton.hsm.ops.setup.pki.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +153,8 @@ public final class SetupCommand extends GuidedCommand {
             try {
                 var _ = new AdminApi(installation, operator.name()).read(AdminOperation.SIGN_IN_SHOW);
             } catch (SetupException e) {
-                progress("No alert watches the certificate of " + operator.name() + " until it is used: " + e.getMessage());
+                progress("No alert watches the certificate of " + operator.name() + " until it is used: "
+                        + e.getMessage());
             }
         }
     }

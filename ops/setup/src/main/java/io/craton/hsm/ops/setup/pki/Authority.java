@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.setup.pki;
 
-import java.util.TreeSet;
-import java.util.Set;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
@@ -20,6 +18,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
