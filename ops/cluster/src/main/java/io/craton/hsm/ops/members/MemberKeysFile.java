@@ -3,11 +3,8 @@ package io.craton.hsm.ops.members;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.MemberKeysCodec;
 import io.craton.hsm.core.tls.MemberKeys;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.ops.files.CheckedFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
@@ -19,10 +16,11 @@ public record MemberKeysFile(Path dataDirectory) {
 
     /** Without a usable file, the node knows no keys, like one with an empty disk, and sends no secret to any node. */
     public MemberKeys read() {
-        try (InputStream in = Files.newInputStream(path())) {
-            return MemberKeysCodec.decode(in.readNBytes(MemberKeysCodec.MAX_BYTES + 1));
-        } catch (NoSuchFileException e) {
-            return MemberKeys.NONE;
+        try {
+            return new CheckedFile(path())
+                    .read(MemberKeysCodec.MAX_BYTES)
+                    .map(MemberKeysCodec::decode)
+                    .orElse(MemberKeys.NONE);
         } catch (IOException | CorruptRecordException e) {
             LoggerFactory.getLogger(MemberKeysFile.class)
                     .warn("cannot read {}; the node gets the keys from the cluster again: {}", path(), e.toString());
@@ -31,6 +29,6 @@ public record MemberKeysFile(Path dataDirectory) {
     }
 
     void write(MemberKeys keys) throws IOException {
-        PrivateFile.replace(path(), MemberKeysCodec.encode(keys));
+        new CheckedFile(path()).write(MemberKeysCodec.encode(keys));
     }
 }
