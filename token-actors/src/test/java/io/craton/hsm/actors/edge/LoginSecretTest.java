@@ -1,5 +1,7 @@
 package io.craton.hsm.actors.edge;
 
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -63,8 +65,20 @@ class LoginSecretTest {
         assertThat(cluster.wholeTokens("n2").dataKey(loggedIn)).isEmpty();
     }
 
-    @Test
-    void keepsLoginsWhenTheNewLeaderHasLostItsSecret() throws IOException {
+    /** Waits for the timer of the nodes. */
+@Test
+@Tag("full")
+void erasesTheSecretOfADeletedTokenByItself() {
+application.close(session);
+long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+String serial = done(cluster.admin("n1").token(slot, deadline)).view().serial();
+done(cluster.admin("n1").blankToken(slot, serial, application.call().request(), deadline));
+
+await().atMost(Duration.ofMinutes(10)).until(() -> FakeCluster.NODES.stream().allMatch(node -> onDisk(node).isEmpty()));
+}
+
+@Test
+void keepsLoginsWhenTheNewLeaderHasLostItsSecret() throws IOException {
         lose("n2");
 
         cluster.consensus().lead("n2");
