@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,6 +53,20 @@ class DocumentsTest {
                     files.filter(file -> file.toString().endsWith(".md")).toList();
             assertThat(documents).isNotEmpty().allSatisfy(DocumentsTest::checkLinks);
         }
+    }
+
+    @Test
+    void everyDefenceInTheSecurityPolicyNamesATest() throws IOException {
+        String policy = read("SECURITY.md");
+        String defences = policy.substring(
+                policy.indexOf("## What it defends against"), policy.indexOf("## What it does not defend against"));
+
+        assertThat(Pattern.compile("(?m)^- \\*\\*.*(\\n  .*)*")
+                        .matcher(defences)
+                        .results()
+                        .map(MatchResult::group))
+                .isNotEmpty()
+                .allMatch(defence -> defence.contains("Test.java)") || defence.contains("IT.java)"));
     }
 
     private static void checkLinks(Path document) throws IOException {

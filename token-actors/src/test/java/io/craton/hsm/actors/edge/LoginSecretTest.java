@@ -1,7 +1,5 @@
 package io.craton.hsm.actors.edge;
 
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -15,8 +13,10 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.LoginSecrets;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -66,19 +66,21 @@ class LoginSecretTest {
     }
 
     /** Waits for the timer of the nodes. */
-@Test
-@Tag("full")
-void erasesTheSecretOfADeletedTokenByItself() {
-application.close(session);
-long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-String serial = done(cluster.admin("n1").token(slot, deadline)).view().serial();
-done(cluster.admin("n1").blankToken(slot, serial, application.call().request(), deadline));
+    @Test
+    @Tag("full")
+    void erasesTheSecretOfADeletedTokenByItself() {
+        application.close(session);
+        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        String serial = done(cluster.admin("n1").token(slot, deadline)).view().serial();
+        done(cluster.admin("n1").blankToken(slot, serial, application.call().request(), deadline));
 
-await().atMost(Duration.ofMinutes(10)).until(() -> FakeCluster.NODES.stream().allMatch(node -> onDisk(node).isEmpty()));
-}
+        await().atMost(Duration.ofMinutes(10))
+                .until(() ->
+                        FakeCluster.NODES.stream().allMatch(node -> onDisk(node).isEmpty()));
+    }
 
-@Test
-void keepsLoginsWhenTheNewLeaderHasLostItsSecret() throws IOException {
+    @Test
+    void keepsLoginsWhenTheNewLeaderHasLostItsSecret() throws IOException {
         lose("n2");
 
         cluster.consensus().lead("n2");
