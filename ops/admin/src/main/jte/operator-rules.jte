@@ -65,7 +65,7 @@
                 @template.ui.dialog(frame = frame, label = "Change rule", about = "for " + id, submit = "Save", action = "/operators/approval-rules", fields = Map.of("operation", id), cli = "craton-admin approval require " + id + " N", content = @`
                   @template.ui.select(label = "Approvals", name = "approvers", options = numbers, value = rule.path("approvers").asText())
                 `)
-                @template.ui.confirm(frame = frame, label = "Remove rule", about = "for " + id, action = "/operators/approval-rules", loss = "One operator can then make this change alone. Removing the rule needs the approvals that it requires.", fields = Map.of("operation", id, "approvers", "0"), cli = "craton-admin approval require " + id + " 0")
+                @template.ui.confirm(frame = frame, label = "Remove rule", about = "for " + id, action = "/operators/approval-rules", loss = "This rule then no longer applies to the change. Removing the rule needs the approvals that it requires.", fields = Map.of("operation", id, "approvers", "0"), cli = "craton-admin approval require " + id + " 0")
               @endif
             `)</td>
           </tr>

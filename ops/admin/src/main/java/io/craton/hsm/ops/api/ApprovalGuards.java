@@ -36,6 +36,7 @@ import static io.craton.hsm.core.admin.AdminOperation.NODE_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.OBJECT_DESTROY;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_ALLOW_ENROLMENT;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_CREATE;
+import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_RENEW;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_REVOKE;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_END_SESSIONS;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_RESET_SECOND_FACTOR;
@@ -158,7 +159,7 @@ final class ApprovalGuards {
             like(TRANSFER_IMPORT, KEY_IMPORT, KEY_GENERATE),
             like(ATTESTATION_KEY_CERTIFY, ATTESTATION_KEY_CSR),
             like(PROVIDER_REMOVE, ROLE_REVOKE, OPERATOR_END_SESSIONS),
-            like(AdminOperation.OPERATOR_CERTIFICATE_RENEW, OPERATOR_CERTIFICATE_CREATE),
+            like(OPERATOR_CERTIFICATE_RENEW, OPERATOR_CERTIFICATE_CREATE),
             like(OPERATOR_CERTIFICATE_REVOKE, ROLE_REVOKE, OPERATOR_END_SESSIONS),
             like(OPERATOR_RESET_SECOND_FACTOR, OPERATOR_END_SESSIONS));
 

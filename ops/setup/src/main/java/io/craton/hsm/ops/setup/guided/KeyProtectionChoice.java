@@ -121,7 +121,16 @@ final class KeyProtectionChoice {
                     + " \"craton-admin cluster key protect\" (see docs/operate/cluster-key-protection.md).");
         } else if (method.get() != ProtectionMethod.FILE) {
             AdminApi api = new AdminApi(installation, "security-officer");
-            protect(api, method.get());
+            // Replacing a protection needs approval, so a passphrase that is entered now would not take effect.
+            if (api.read(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW)
+                    .path("method")
+                    .asText()
+                    .equals(ProtectionMethod.FILE.word())) {
+                protect(api, method.get());
+            } else {
+                progress.accept(
+                        "An earlier run has protected the cluster key. The passphrase of that run stays in use.");
+            }
             retry.until(
                     Retry.REMOTE,
                     () -> api.read(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW)
@@ -140,8 +149,10 @@ final class KeyProtectionChoice {
         try {
             passphrase =
                     SecretSource.readNew(passphraseFile, "Passphrase (at least 16 characters)", "--passphrase-file");
-            var _ = api.call(
-                    AdminOperation.CLUSTER_KEY_PROTECT, Map.of("method", method.word(), "passphrase", passphrase));
+            if (api.call(AdminOperation.CLUSTER_KEY_PROTECT, Map.of("method", method.word(), "passphrase", passphrase))
+                    .isEmpty()) {
+                throw new SetupException("the change needs approval");
+            }
         } catch (CliException | SetupException e) {
             throw new SetupException(
                     "the cluster key is not protected yet (" + e.getMessage()
