@@ -6,7 +6,7 @@
 @param Frame frame
 @param Listing<TokenRow> tokens
 @param Long empty
-@template.layout(frame = frame, lead = empty == 0 ? "No slot is empty." : empty == 1 ? "1 slot is empty." : empty + " slots are empty.", actions = @`
+@template.layout(frame = frame, lead = empty == 0 ? "No empty slot is available." : "A new token takes the first empty slot.", actions = @`
   @if(empty > 0 && frame.may(AdminOperation.TOKEN_CREATE))
     @template.ui.dialog(frame = frame, label = "Create token", action = "/slots/create", style = "primary", submit = "Create", cli = "craton-admin token create --label LABEL", content = @`
       @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the token by its label. At most 32 bytes.")

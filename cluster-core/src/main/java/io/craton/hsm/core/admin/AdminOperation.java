@@ -248,7 +248,7 @@ public enum AdminOperation {
     SELF_TEST_RUN("self-test.run", POST, "/api/v1/self-tests", OPERATE_NODES, "Run the self-tests of this node again"),
 
     // Tokens and applications
-    TOKEN_LIST("token.list", GET, "/api/v1/slots", VIEW_STATUS, "List all slots and their tokens"),
+    TOKEN_LIST("token.list", GET, "/api/v1/slots", VIEW_STATUS, "List the tokens and the first empty slot"),
     TOKEN_SHOW("token.show", GET, "/api/v1/slots/{slot}", VIEW_STATUS, "Show a slot and its token"),
     TOKEN_CREATE(
             "token.create",
