@@ -79,6 +79,7 @@ public final class SealedStart implements NodeAssembly {
         try (CloseStack started = new CloseStack()) {
             AuditLog log = started.add(NodeAudit.openLog(configuration));
             OperatorTrail trail = new OperatorTrail(log, Clock.systemUTC());
+            started.<AutoCloseable>add(trail::recordSuppressed);
             List<NodeAddress> members = members(configuration);
             SealedPeers peers = new SealedPeers(name, () -> members, certificates.node(), trail);
             NodeConfiguration.Cluster cluster = configuration.cluster();
