@@ -37,7 +37,12 @@ public record Residency(
     static final long NEVER = -1;
 
     /** The location of a session. */
-    public sealed interface Place {}
+    public sealed interface Place {
+        /** Whether this node has no copy of the session that is up to date after this many moves. */
+        default boolean isMissing(long callMoves) {
+            return !(this instanceof Copy copy) || copy.isBehind(callMoves);
+        }
+    }
 
     /** The session is in the journal, and perhaps on another node. */
     public enum Elsewhere implements Place {
@@ -88,10 +93,7 @@ public record Residency(
     public List<SessionHandle> missing(SlotId slot, long moves) {
         return sessions.entrySet().stream()
                 .filter(session -> session.getKey().slot().equals(slot))
-                .filter(session -> switch (session.getValue()) {
-                    case Elsewhere _ -> true;
-                    case Copy copy -> copy.isBehind(moves);
-                })
+                .filter(session -> session.getValue().isMissing(moves))
                 .map(Map.Entry::getKey)
                 .toList();
     }

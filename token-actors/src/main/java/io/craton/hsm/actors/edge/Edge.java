@@ -116,7 +116,7 @@ public final class Edge implements AutoCloseable {
                 .toList();
         Residencies residencies = new Residencies(
                 client, tokens, kept, new ReceiptKeys(crypto, kept, level), consensus.self(), incarnation);
-        SessionRegistry registry = new SessionRegistry(client, tokens, residencies);
+        SessionRegistry registry = new SessionRegistry(consensus, client, tokens, residencies);
         LeaseKeeper leases = new LeaseKeeper(client, residencies, tokens, consensus.self(), incarnation);
         UsageBudget limits = new UsageBudget(client, incarnation, timer(system));
         ActorRef<EdgeMessage> actor =

@@ -20,7 +20,7 @@ final class ObjectOwners {
     /** These sessions were all loaded and current for calls with this number of moves. */
     private record Checked(Map<SessionHandle, Residency.Place> sessions, long moves) {}
 
-    private record Application(Set<EdgeSession> owners, Map<SlotId, Checked> checked) {}
+    private record Application(Set<EdgeSession> owners, Map<SlotId, Checked> checked, EmptySessions empty) {}
 
     private final Map<ApplicationId, Residency> residencies;
     private final Map<SessionHandle, EdgeSession> copies;
@@ -34,11 +34,19 @@ final class ObjectOwners {
 
     /** Call before the application's first copy is started. */
     void arrived(ApplicationId application) {
-        applications.put(application, new Application(ConcurrentHashMap.newKeySet(), new ConcurrentHashMap<>()));
+        applications.put(
+                application,
+                new Application(ConcurrentHashMap.newKeySet(), new ConcurrentHashMap<>(), new EmptySessions()));
     }
 
     void left(ApplicationId application) {
         applications.remove(application);
+    }
+
+    /** What is known about the sessions that the application has not brought here. Nothing, once it has left. */
+    EmptySessions emptyOf(ApplicationId application) {
+        Application known = applications.get(application);
+        return known == null ? new EmptySessions() : known.empty();
     }
 
     /** Call before the copy's first object can be seen. */
@@ -57,7 +65,7 @@ final class ObjectOwners {
         }
     }
 
-    /** The application's copies that may have objects. Empty unless all its sessions are loaded here and current. */
+    /** The application's copies that may have objects. Empty unless each of its sessions is current here, or known to be empty. */
     Optional<List<EdgeSession>> of(Call call, SlotId slot) {
         Application application = applications.get(call.application());
         Residency here = residencies.get(call.application());
@@ -66,6 +74,7 @@ final class ObjectOwners {
         }
         List<EdgeSession> owners = application.owners().stream()
                 .filter(copy -> copy.handle().slot().equals(slot) && copies.get(copy.handle()) == copy)
+                .filter(copy -> !(copy.isBehind(call) && application.empty().contains(copy.handle(), call)))
                 .toList();
         // An owner that was stopped or replaced meanwhile may be missing from the list.
         boolean isUnchanged = residencies.get(call.application()) == here
@@ -82,7 +91,9 @@ final class ObjectOwners {
         boolean areAllLoaded = here.knowsAll(slot, call.moves())
                 && here.sessions().entrySet().stream()
                         .filter(session -> session.getKey().slot().equals(slot))
-                        .allMatch(session -> isLoaded(session.getKey(), session.getValue(), call));
+                        .allMatch(session -> session.getValue().isMissing(call.moves())
+                                ? application.empty().contains(session.getKey(), call)
+                                : isLoaded(session.getKey(), session.getValue(), call));
         if (areAllLoaded) {
             application.checked().put(slot, new Checked(here.sessions(), call.moves()));
         }

@@ -107,7 +107,8 @@ final class Residencies implements EdgeSession.Host {
         return found;
     }
 
-    private Set<SessionHandle> sessionsKnownOf(ApplicationId application) {
+    /** Also those that have no copy here. */
+    Set<SessionHandle> sessionsKnownOf(ApplicationId application) {
         return of(application).map(residency -> residency.sessions().keySet()).orElse(Set.of());
     }
 
@@ -245,6 +246,7 @@ final class Residencies implements EdgeSession.Host {
                 isTakeOver ? Optional.of(self) : Optional.empty(),
                 this);
         sessions.put(handle, session);
+        owners.emptyOf(application).remove(handle);
         EdgeSession former = writers.put(handle, session);
         EdgeMessage.Host host = new EdgeMessage.Host(session, isTakeOver);
         if (former == null) {

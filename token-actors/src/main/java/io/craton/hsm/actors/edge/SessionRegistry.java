@@ -1,6 +1,9 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.Consensus;
+import io.craton.hsm.actors.HsmNode;
+import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.fault.Fault;
@@ -11,6 +14,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
 import io.craton.hsm.core.session.SessionCommand;
+import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +46,10 @@ final class SessionRegistry {
     /** How many successive copies of a session a call waits for. Each may be replaced while the application moves. */
     private static final int MAX_COPIES = 4;
 
-    /** Sessions that one call moves here at a time. Their writes share log entries, and finish within any deadline. */
-    static final int MAX_PARALLEL_ARRIVALS = 256;
+    /** Sessions that one call moves here at a time. If more are missing, the empty ones stay where they are. */
+    static final int MAX_PARALLEL_ARRIVALS = 64;
 
+    private final Consensus consensus;
     private final TokenClient tokens;
     private final List<EdgeToken> edgeTokens;
     private final Residencies residencies;
@@ -53,7 +58,8 @@ final class SessionRegistry {
     /** A session that is being moved here for an application, which may turn out not to own it. */
     private record Arrival(SessionHandle session, ApplicationId application) {}
 
-    SessionRegistry(TokenClient tokens, List<EdgeToken> edgeTokens, Residencies residencies) {
+    SessionRegistry(Consensus consensus, TokenClient tokens, List<EdgeToken> edgeTokens, Residencies residencies) {
+        this.consensus = consensus;
         this.tokens = tokens;
         this.edgeTokens = edgeTokens;
         this.residencies = residencies;
@@ -74,10 +80,11 @@ final class SessionRegistry {
 
     /**
      * The application's sessions in a slot, with their objects. Moves all of them here if necessary, because after a
-     * failover the application still has the sessions that it has not used yet.
+     * failover the application still has the sessions that it has not used yet. May leave out
+     * {@link EmptySessions}.
      */
     Outcome<List<EdgeSession>> all(Call call, SlotId slot) {
-        return listSessions(call, slot).flatMap(_ -> bringAll(call, slot));
+        return listSessions(call, slot).flatMap(_ -> bringAll(inGoodTime(call), slot));
     }
 
     /** Like {@link #all}, but may leave out sessions that have never had an object. */
@@ -85,7 +92,31 @@ final class SessionRegistry {
         return residencies.owners().of(call, slot).map(Outcome::done).orElseGet(() -> all(call, slot));
     }
 
+    /** A client that gets no answer by its deadline moves again, and all copies here would be stale. */
+    private static Call inGoodTime(Call call) {
+        long deadlineNanos = call.deadlineNanos() - call.remainingNanos() / 4;
+        return new Call(call.application(), call.sequence(), call.oldestUnanswered(), deadlineNanos, call.moves());
+    }
+
+    /** A takeover reads the journal behind a barrier. After one, the replica is recent enough to read the others. */
+    private void discoverEmpty(Call call, SlotId slot) {
+        List<SessionHandle> missing = missing(call, slot);
+        if (missing.size() > MAX_PARALLEL_ARRIVALS
+                && session(call, missing.getFirst()).flatMap(first -> awaitReady(first, call))
+                        instanceof Outcome.Done<EdgeSession>(EdgeSession arrived)
+                && !arrived.isBehind(call)) {
+            residencies.owners().emptyOf(call.application()).discover(call, () -> missing(call, slot), this::isEmpty);
+        }
+    }
+
+    /** A session that has used receipts may have objects that are not in the journal. */
+    private boolean isEmpty(SessionHandle session) {
+        SessionState state = SessionActor.inReplica(consensus, session, HsmNode.groupOf(session.slot(), consensus));
+        return state.objects().isEmpty() && state.receipts().isEmpty();
+    }
+
     private Outcome<List<EdgeSession>> bringAll(Call call, SlotId slot) {
+        discoverEmpty(call, slot);
         Queue<SessionHandle> waiting = new ConcurrentLinkedQueue<>(missing(call, slot));
         AtomicBoolean lacksMemory = new AtomicBoolean();
         try (ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -100,7 +131,11 @@ final class SessionRegistry {
             return Outcome.refused(tokens.noAnswerFault(slot));
         }
         List<EdgeSession> all = new ArrayList<>();
+        EmptySessions empty = residencies.owners().emptyOf(call.application());
         for (EdgeSession session : residencies.sessionsOf(call.application(), slot)) {
+            if (session.isBehind(call) && empty.contains(session.handle(), call)) {
+                continue;
+            }
             switch (awaitReady(session, call)) {
                 case Outcome.Done<EdgeSession>(EdgeSession ready) -> all.add(ready);
                 case Outcome.Refused<EdgeSession>(Fault fault) -> {
@@ -125,10 +160,11 @@ final class SessionRegistry {
     }
 
     private List<SessionHandle> missing(Call call, SlotId slot) {
-        return residencies
-                .of(call.application())
-                .map(residency -> residency.missing(slot, call.moves()))
-                .orElse(List.of());
+        EmptySessions empty = residencies.owners().emptyOf(call.application());
+        return residencies.of(call.application()).stream()
+                .flatMap(residency -> residency.missing(slot, call.moves()).stream())
+                .filter(session -> !empty.contains(session, call))
+                .toList();
     }
 
     /** Asks the token for the application's sessions, unless this node already knows them. */

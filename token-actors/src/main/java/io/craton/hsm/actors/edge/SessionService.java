@@ -38,6 +38,7 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -228,10 +229,12 @@ final class SessionService {
         if (!registry.isKnownSlot(slot)) {
             return Outcome.refused(Fault.SLOT_ID_INVALID);
         }
-        List<EdgeSession> here = residencies.sessionsOf(call.application(), slot);
+        Set<SessionHandle> known = residencies.sessionsKnownOf(call.application());
         Outcome<Result> closed = ask(call, slot, new TokenCommand.CloseAllSessions(cause(call)));
         if (closed.isDone()) {
-            here.forEach(ended -> residencies.happened(call.application(), new Event.Ended(ended.handle())));
+            known.stream()
+                    .filter(session -> session.slot().equals(slot))
+                    .forEach(ended -> residencies.happened(call.application(), new Event.Ended(ended)));
         }
         return closed.map(_ -> Outcome.Unit.UNIT);
     }

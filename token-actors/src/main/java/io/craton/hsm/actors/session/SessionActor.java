@@ -73,6 +73,17 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
         return consensus.roamingId(group, NAME + handle.value());
     }
 
+    /** The state of a session in this node's replica. It may be stale. Blocks on disk I/O. */
+    public static SessionState inReplica(Consensus consensus, SessionHandle handle, int group) {
+        SessionState state = SessionState.fresh(handle);
+        for (Object persisted : consensus.history(persistenceId(consensus, handle, group))) {
+            state = persisted instanceof SessionState snapshot
+                    ? snapshot
+                    : SessionMachine.evolve(state, (SessionEvent) persisted);
+        }
+        return state;
+    }
+
     /** The session with this persistence id, or empty if it is not a session's id. */
     public static Optional<SessionHandle> sessionOf(String persistenceId) {
         int number = persistenceId.lastIndexOf(NAME) + NAME.length();

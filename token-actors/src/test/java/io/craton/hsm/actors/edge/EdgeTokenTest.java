@@ -26,7 +26,7 @@ class EdgeTokenTest {
 
     private static EdgeToken token() {
         try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES])) {
-            NodeMemory memory = new NodeMemory(new FakeConsensus(List.of("n1")).viewOf("n1"), 1L << 30);
+            NodeMemory memory = new NodeMemory(FakeConsensus.idle(), 1L << 30);
             return new EdgeToken(SLOT, key.sealer(Purpose.LEASE), memory);
         }
     }

@@ -43,6 +43,11 @@ public final class FakeConsensus {
         this.nodes = nodes;
     }
 
+    /** The view of a single node that leads nothing. */
+    public static Consensus idle() {
+        return new FakeConsensus(List.of("n1")).viewOf("n1");
+    }
+
     synchronized Consensus viewOf(String node) {
         return view(node);
     }

@@ -7,14 +7,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.ApplicationTicket;
 import io.craton.hsm.actors.Call;
+import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.KeyPairHandles;
 import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.SessionView;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.shard.RouterLimits;
-import io.craton.hsm.actors.token.TokenMessage;
-import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -29,6 +28,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -190,25 +191,34 @@ class SessionTest {
 
     /** The search runs in a session without objects, before any other session is used on that node. */
     @Test
-    void searchesAfterAMoveWithMoreSessionsThanArriveAtATime() {
+    void takesOverOnlyTheSessionsWithObjectsIfAnApplicationHasMany() {
         SlotId own = cluster.freshSlot();
         TestApplication many = new TestApplication(cluster, "n1");
         many.initToken(own);
-        SessionHandle first = many.open(own);
-        ObjectHandle object = many.create(first, TestApplication.data("kept", false, false));
-        for (int i = 0; i <= SessionRegistry.MAX_PARALLEL_ARRIVALS; i++) {
-            many.open(own);
-        }
+        List<SessionHandle> sessions = Stream.generate(() -> many.open(own))
+                .limit(2 * SessionRegistry.MAX_PARALLEL_ARRIVALS)
+                .toList();
+        ObjectHandle first = many.create(sessions.get(1), TestApplication.data("first", false, false));
 
         many.moveTo("n2");
+        assertThat(many.find(sessions.getFirst())).containsExactly(first);
+        Consensus replica = cluster.consensus().viewOf("n2");
+        assertThat(sessions.stream()
+                        .filter(it ->
+                                SessionActor.inReplica(replica, it, 1).host().isPresent()))
+                .hasSizeLessThanOrEqualTo(3);
 
-        assertThat(many.find(first)).containsExactly(object);
-        assertThat(cluster.ask(
-                        own, replyTo -> new TokenMessage.AttachSession(many.id(), first, "n2/0/1", false, replyTo)))
-                .isInstanceOfSatisfying(
-                        TokenReply.Attached.class,
-                        reply -> assertThat(reply.sessions()).isEmpty());
+        ObjectHandle second = many.create(sessions.get(2), TestApplication.data("second", false, false));
+        assertThat(many.find(sessions.getFirst())).containsExactly(first, second);
+        many.moveTo("n1");
+        done(many.at().ask(many.call(), new HsmRequest.DestroyObject(sessions.get(1), first)));
+        ObjectHandle third = many.create(sessions.get(3), TestApplication.data("third", false, false));
+        assertThat(many.find(sessions.getFirst())).containsExactly(second, third);
+        many.moveTo("n2");
+        assertThat(many.find(sessions.getFirst())).containsExactly(second, third);
+
         done(many.at().ask(many.call(), new HsmRequest.CloseAllSessions(own)));
+        assertThat(many.at().sessions(Set.of(many.id()), Set.of())).isZero();
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.actors.edge.FakeConsensus;
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
@@ -82,6 +84,12 @@ public record FakeNode(
     @Override
     public Optional<ClusterUpgrade> upgrade() {
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<NodeMemory> memory() {
+        return admin.map(
+                _ -> new NodeMemory(FakeConsensus.idle(), Runtime.getRuntime().maxMemory()));
     }
 
     @Override
