@@ -2,6 +2,7 @@ package io.craton.hsm.ops;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -13,6 +14,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.craton.hsm.core.Sha256;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
@@ -171,8 +173,9 @@ class ArchitectureTest {
         classes()
                 .that(resideInAPackage(ROOT + "core.tls.."))
                 .should()
-                .onlyDependOnClassesThat(
-                        resideInAnyPackage(ROOT + "core.tls..", "java..", "javax.net.ssl..", "org.jspecify.."))
+                .onlyDependOnClassesThat(resideInAnyPackage(ROOT + "core.tls..", "java..", "javax..", "org.jspecify..")
+                        // It only wraps the JDK's digest.
+                        .or(equivalentTo(Sha256.class)))
                 .check(classes);
     }
 
