@@ -11,6 +11,7 @@ import io.craton.hsm.raft.storage.DataDirectory;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalStateMachine;
 import io.craton.hsm.raft.storage.PeerMemory;
+import io.craton.hsm.raft.storage.ReplicaHost;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -360,7 +361,7 @@ final class RatisServer implements AutoCloseable {
     }
 
     /** Handles the callbacks of one replica. */
-    private final class Host implements JournalStateMachine.Host {
+    private final class Host implements ReplicaHost {
         private final GroupId group;
         private final RaftGroupId raftGroup;
         private final ReplicaHealth health;

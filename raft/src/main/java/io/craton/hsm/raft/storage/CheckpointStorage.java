@@ -208,14 +208,16 @@ final class CheckpointStorage implements StateMachineStorage {
         return MD5Hash.newInstance(md5.digest());
     }
 
+    /** Null if it is missing or damaged, which only {@link #verify} reports: a replica may never need its snapshot. */
     private static @Nullable MD5Hash storedDigest(Path file) throws IOException {
         try {
             return MD5FileUtil.readStoredMd5ForFile(file.toFile());
         } catch (IOException e) {
             // Ratis reports wrong content without a cause.
-            throw e.getCause() instanceof IOException cause
-                    ? Disk.unreadable(file, cause)
-                    : new DamagedException("the digest of the snapshot file " + file + " is damaged", e);
+            if (e.getCause() instanceof IOException cause) {
+                throw Disk.unreadable(file, cause);
+            }
+            return null;
         }
     }
 

@@ -45,55 +45,10 @@ public final class JournalStateMachine extends BaseStateMachine {
 
     private static final Logger LOG = LoggerFactory.getLogger(JournalStateMachine.class);
 
-    /** Callbacks to the server that runs the replica. They must not block. */
-    public interface Host {
-        void leadershipMayHaveChanged();
-
-        /** The files have been checked, and the replica is about to start. May block. */
-        void openLog(RaftStorage storage) throws IOException;
-
-        /** The replica cannot continue, and must be stopped. */
-        void failed(String reason);
-
-        /** A file of the replica is damaged. */
-        void damaged(String reason);
-
-        /** The log has grown enough to take a snapshot and purge it. */
-        void snapshotDue();
-
-        /** For a replica that is opened without a server. */
-        Host NONE = new Host() {
-            @Override
-            public void leadershipMayHaveChanged() {
-                throw new IllegalStateException("an offline replica has no leader");
-            }
-
-            @Override
-            public void openLog(RaftStorage storage) {
-                throw new IllegalStateException("an offline replica does not write a log");
-            }
-
-            @Override
-            public void failed(String reason) {
-                throw new IllegalStateException(reason);
-            }
-
-            @Override
-            public void damaged(String reason) {
-                // The operation that found the damage fails as well.
-            }
-
-            @Override
-            public void snapshotDue() {
-                // The code that opened the replica decides when to take snapshots.
-            }
-        };
-    }
-
     private final GroupId group;
     private final Path databaseDirectory;
     private final byte[] owner;
-    private final Host host;
+    private final ReplicaHost host;
     private final Disk disk;
     private final CheckpointStorage checkpoints;
     private final IndexWaiters waiters =
@@ -114,7 +69,7 @@ public final class JournalStateMachine extends BaseStateMachine {
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private volatile long lastChange = AppliedMark.NONE.index();
 
-    public JournalStateMachine(GroupId group, String clusterName, Path databaseDirectory, Disk disk, Host host) {
+    public JournalStateMachine(GroupId group, String clusterName, Path databaseDirectory, Disk disk, ReplicaHost host) {
         this.group = group;
         this.databaseDirectory = databaseDirectory;
         this.owner = AppliedMark.owner(clusterName, group);

@@ -125,7 +125,7 @@ public final class Refounding {
         Path copy = work.resolve("copy");
         TermIndex last;
         try (JournalStateMachine machine =
-                new JournalStateMachine(group, former, database, Disk.REAL, JournalStateMachine.Host.NONE)) {
+                new JournalStateMachine(group, former, database, Disk.REAL, ReplicaHost.NONE)) {
             machine.recover(Disk.parent(current).resolve("sm"), work.resolve("received"));
             machine.checkLog(current);
             for (LogSegment segment : LogSegment.list(current)) {

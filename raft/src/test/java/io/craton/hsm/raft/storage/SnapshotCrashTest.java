@@ -88,10 +88,10 @@ class SnapshotCrashTest {
         }
 
         JournalStateMachine open(Disk disk) throws IOException {
-            return open(disk, JournalStateMachine.Host.NONE);
+            return open(disk, ReplicaHost.NONE);
         }
 
-        JournalStateMachine open(Disk disk, JournalStateMachine.Host host) throws IOException {
+        JournalStateMachine open(Disk disk, ReplicaHost host) throws IOException {
             JournalStateMachine machine = new JournalStateMachine(G1, "test", database(), disk, host);
             machine.recover(home(), root.resolve("tmp"));
             machine.getLifeCycle().transition(LifeCycle.State.STARTING);

@@ -36,8 +36,7 @@ public final class SnapshotTimes {
 
     public Seen run(Path directory, int events) throws IOException {
         int count = Math.max(10, events / TOGETHER);
-        try (JournalStateMachine machine =
-                new SnapshotCrashTest.Place(directory).open(Disk.REAL, JournalStateMachine.Host.NONE)) {
+        try (JournalStateMachine machine = new SnapshotCrashTest.Place(directory).open(Disk.REAL, ReplicaHost.NONE)) {
             long first = after(machine, count);
             long[] later = new long[ROUNDS];
             for (int round = 0; round < ROUNDS; round++) {
