@@ -56,6 +56,11 @@ public record BackupRuns(
         return new AgreedJournal<>(agreed.state(KIND), KIND, _ -> List.of(), Changed::new);
     }
 
+    /** Whether a node may make the next attempt. After a failure any node with intact data may, not only the leader. */
+    boolean isOpenTo(boolean isLeader, boolean isDamaged) {
+        return phase == Phase.FAILED ? !isDamaged : isLeader;
+    }
+
     /**
      * Whether {@code self}, which is not making a backup, should start one.
      *

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes one backup in each period, on the node that leads the group {@code meta}, and then expires old ones. The other
- * nodes only follow the state, for alerts and metrics. Between backups it writes nothing. Thread-safe.
+ * nodes follow the state, for alerts and metrics, and can repeat a failed attempt. Between backups it writes nothing. Thread-safe.
  */
 public final class BackupScheduler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
@@ -163,7 +163,8 @@ public final class BackupScheduler implements AutoCloseable {
         known = runs.follow(TIMEOUT);
         long now = clock.millis();
         Optional<String> keys = backups.settledKeys();
-        if (!leads.getAsBoolean() || claim(schedule, known, keys, now).isEmpty()) {
+        if (!known.isOpenTo(leads.getAsBoolean(), backups.isDamaged())
+                || claim(schedule, known, keys, now).isEmpty()) {
             return;
         }
         Optional<BackupRuns> claimed = runs.change(TIMEOUT, current -> {

@@ -89,6 +89,11 @@ public final class Backups {
         return stored.expire(retention, clock, isDryRun);
     }
 
+    /** Whether a replica of this node is damaged or has stopped, so that {@link #make} would fail. */
+    boolean isDamaged() {
+        return !raft.storage().faults().isEmpty();
+    }
+
     /** The ID of the cluster key; empty while it is being replaced. */
     Optional<String> settledKeys() {
         List<KeyId> ids = key.ids();

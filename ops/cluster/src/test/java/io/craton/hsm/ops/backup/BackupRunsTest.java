@@ -69,4 +69,14 @@ class BackupRunsTest {
         assertThat(HexFormat.of().formatHex(runs.encode())).isEqualTo(persisted);
         assertThat(BackupRuns.decode(HexFormat.of().parseHex(persisted))).isEqualTo(runs);
     }
+
+    @Test
+    void aHealthyFollowerRepeatsTheFailedAttemptOfADamagedLeader() {
+        BackupRuns failed = BackupRuns.NONE.started("n1", "", 0, 0).failed(1, "damaged");
+
+        assertThat(BackupRuns.NONE.isOpenTo(false, false)).isFalse();
+        assertThat(BackupRuns.NONE.isOpenTo(true, true)).isTrue();
+        assertThat(failed.isOpenTo(true, true)).isFalse();
+        assertThat(failed.isOpenTo(false, false)).isTrue();
+    }
 }
