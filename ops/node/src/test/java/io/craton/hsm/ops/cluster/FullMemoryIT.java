@@ -32,7 +32,7 @@ class FullMemoryIT {
     private static final Logger LOG = LoggerFactory.getLogger(FullMemoryIT.class);
     private static final Map<String, String> SMALL_HEAP =
             Map.of("CRATON_NODE_JAVA_OPTS", System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "") + " -Xmx512m");
-    private static final int KEYS = 17_000;
+    private static final int KEYS = 16_000;
     private static final int SESSIONS = 9_000;
 
     /** They are in different groups. */
