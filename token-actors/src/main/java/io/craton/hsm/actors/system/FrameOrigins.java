@@ -149,7 +149,8 @@ final class FrameOrigins implements WatchedEngine.Watch {
             return;
         }
         if (!isOfMember(credential, nodes, keys)) {
-            throw unverified("the peer's certificate no longer belongs to a node of this cluster");
+            throw unverified(
+                    "the peer's certificate no longer belongs to a node of this cluster: the node was renewed or removed");
         }
         Optional<String> owner = incarnations.nodeOf(incarnation);
         if (owner.isPresent() && !keys.accepts(owner.get(), credential)) {
