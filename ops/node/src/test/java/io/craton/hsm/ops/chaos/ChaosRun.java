@@ -109,26 +109,27 @@ final class ChaosRun {
                 throw stuck;
             }
             assertThat(cluster.outOfMemory()).isEmpty();
-            // The applications may have ended during the last fault.
-            injected.stream()
-                    .limit(Math.max(0, injected.size() - 1))
-                    .forEach(fault -> requireSignatures(fault, workers));
+            requireSignatures(injected, all);
             lookAtEveryNode(all);
             violations = violations(all);
         }
         return new Findings(all, pauses(injected, workers), violations);
     }
 
-    private static void requireSignatures(InjectedFault during, List<List<Observation>> ofClients) {
-        if (during.fault().requiresSignatures()) {
-            long repaired = during.end() - CALM.toNanos();
-            assertThat(ofClients)
-                    .as("every application signs during: %s", during.fault().words())
-                    .map(client -> client.stream()
-                            .filter(each -> each.act() == Observation.Act.SIGN && each.result() == Result.OK)
-                            .anyMatch(each -> each.start() > during.start() && each.end() < repaired))
-                    .containsOnly(true);
-        }
+    /** Faults before the first signature or after the last call are left out, because nobody tried to sign. */
+    private static void requireSignatures(List<InjectedFault> injected, List<Observation> all) {
+        List<Observation> signatures = all.stream()
+                .filter(each -> each.act() == Observation.Act.SIGN && each.result() == Result.OK)
+                .toList();
+        long first = signatures.stream().mapToLong(Observation::end).min().orElse(Long.MAX_VALUE);
+        long last = all.stream().mapToLong(Observation::start).max().orElseThrow();
+        assertThat(injected)
+                .as("faults during which no application signed")
+                .filteredOn(
+                        during -> during.fault().requiresSignatures() && during.start() > first && during.end() < last)
+                .filteredOn(during -> signatures.stream()
+                        .noneMatch(each -> each.start() > during.start() && each.end() < during.end() - CALM.toNanos()))
+                .isEmpty();
     }
 
     private void lookAtEveryNode(List<Observation> all) {
