@@ -3,6 +3,7 @@ package io.craton.hsm.raft.replica;
 import io.craton.hsm.core.codec.proto.GroupHistoryProto;
 import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.storage.PeerMemory;
@@ -118,7 +119,7 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
         for (ReplicaHistory history : sharedWith(node)) {
             try {
                 report.addGroups(history.reportTo(node));
-            } catch (IOException | IllegalStateException e) {
+            } catch (IOException | IllegalStateException | JournalException e) {
                 unreadable(history, e);
             }
         }
@@ -158,7 +159,7 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
                     }
                 }
             }
-        } catch (IOException | IllegalStateException e) {
+        } catch (IOException | IllegalStateException | JournalException e) {
             unreadable(history, e);
         }
     }
