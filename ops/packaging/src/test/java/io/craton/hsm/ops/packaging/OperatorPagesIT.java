@@ -136,7 +136,7 @@ class OperatorPagesIT {
         String certificates = without("login|--serial|craton-hsm ", examples(page("operator-certificates")))
                 .replace("--pkcs12", "")
                 .replace("certificate revoke", "certificate revoke --yes");
-        String roles = without("corp|sso|second-factor|require|login|officer --name", examples(page("operators")));
+        String roles = without("corp|sso|second-factor|require|login|--name alice", examples(page("operators")));
 
         // The page renews the operator's own certificate, which the other pages need.
         String ownCopy = "cp $CRATON_ADMIN_CERTIFICATE own.pem; export CRATON_ADMIN_CERTIFICATE=$PWD/own.pem\n";
