@@ -249,7 +249,7 @@ class ApprovalGateTest {
     void refusesUnreadableAndUnstorableRequests() {
         assertRefused(init(ANNE, "x".repeat(ApprovalLimits.MAX_TEXT_CHARS), "1234"), 413, null);
         fixture.approvals = Optional.empty();
-        assertRefused(init(ANNE, "x", "1234"), 503, null);
+        assertRefused(init(ANNE, "x", "1234"), 409, null);
         assertThat(done).isEmpty();
     }
 }

@@ -13,6 +13,8 @@ import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import io.craton.hsm.raft.StorageStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,6 +92,11 @@ public record FakeNode(
     public Optional<NodeMemory> memory() {
         return admin.map(
                 _ -> new NodeMemory(FakeConsensus.idle(), Runtime.getRuntime().maxMemory()));
+    }
+
+    @Override
+    public Optional<StorageStatus> storage() {
+        return admin.map(_ -> new StorageStatus(List.of(), List.of(), false, new StorageStatus.Scrub(1, 4096, Optional.of(Instant.EPOCH))));
     }
 
     @Override

@@ -235,6 +235,7 @@ class RegistryResourceTest {
     void aRevocationClosesSessionsThatNoGatewayKnows() {
         SlotId slot = new SlotId(0);
         var _ = InMemoryNode.withDemoToken();
+        fixture.admin.allSlotsAnswer = true;
         create("orphan", "slot=0 keys=all");
         long generation = await().atMost(PATIENCE)
                 .until(() -> first.current().find("orphan"), Optional::isPresent)

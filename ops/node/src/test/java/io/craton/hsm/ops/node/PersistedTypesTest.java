@@ -2,6 +2,12 @@ package io.craton.hsm.ops.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.ops.members.MemberKeyService;
+import io.craton.hsm.core.memory.NodeHeaps;
+import io.craton.hsm.ops.backup.BackupSchedule;
+import io.craton.hsm.ops.operators.ClientCertificateService;
+import io.craton.hsm.auth.certificate.UsedCertificates;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.downing.Hold;
 import io.craton.hsm.actors.downing.LeaseSetup;
@@ -61,6 +67,10 @@ class PersistedTypesTest {
             new AttestationKeys.Replaced(AttestationKeys.BLANK),
             new AlertEvent.BackupMade(1),
             new BackupRuns.Changed(BackupRuns.NONE),
+            new BackupSchedule.Changed(BackupSchedule.NONE),
+            new ClientCertificateService.Added(UsedCertificates.NONE),
+            new MemberKeyService.Replaced(MemberKeys.NONE),
+            new NodeHeaps.Changed(NodeHeaps.NONE),
             new Hold("lease", "n1", 1),
             new AuditTreeEvent.Renewed("n1"),
             new ApprovalEvent.Forgotten(List.of()));

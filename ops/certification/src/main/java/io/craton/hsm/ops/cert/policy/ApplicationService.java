@@ -42,6 +42,7 @@ enum ApplicationService {
             "sessions",
             "admit",
             "isGenuine",
+            "requestMemory",
             "applicationGone",
             "applicationEnded",
             "OpenSession",
