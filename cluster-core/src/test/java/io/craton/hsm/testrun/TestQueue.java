@@ -57,6 +57,11 @@ final class TestQueue {
         return waiting.stream().anyMatch(test -> test.module().equals(module));
     }
 
+    /** Whether an integration test runs or waits. */
+    boolean hasIntegrationTests() {
+        return Stream.concat(running.stream(), waiting.stream()).anyMatch(TestClass::isIntegrationTest);
+    }
+
     /** Whether a class that uses the shared cluster runs or waits. */
     boolean needsCluster() {
         return Stream.concat(running.stream(), waiting.stream())

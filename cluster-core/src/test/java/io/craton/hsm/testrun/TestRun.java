@@ -171,6 +171,10 @@ public final class TestRun {
         for (int i = 0; i < CLASSES_AT_ONCE; i++) {
             workers.add(Thread.ofPlatform().start(this::runClasses));
         }
+        workers.add(Thread.ofPlatform().start(() -> {
+            awaitEndOfIntegrationTests();
+            runClasses();
+        }));
         while (!build.isOver()) {
             Thread.sleep(BUILD_LOOK);
             add(build, wanted);
@@ -314,6 +318,17 @@ public final class TestRun {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
+        }
+    }
+
+    /** Unit tests wait a third of the time, so there is room for one more worker when the nodes are gone. */
+    private synchronized void awaitEndOfIntegrationTests() {
+        try {
+            while (!allAdded || queue.hasIntegrationTests()) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Malformed input. Each case is refused or closes the connection, leaks nothing, and does not affect other clients. */
+@Tag("full")
 class GatewayInputIT {
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final int RANDOM_FRAMES = 10_000;

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays the fuzzing corpus in {@code src/test/fuzz} without a fuzzer. {@link FuzzIT} searches for new inputs. */
+@Tag("full")
 class CorpusTest {
     private static final long LIMIT_SECONDS = 120;
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -29,6 +30,7 @@ final class ClientLibraryTest {
     }
 
     @TestFactory
+    @Tag("full")
     Stream<DynamicTest> underTheSanitizers() throws Exception {
         return each(Suite.checked("sanitized"));
     }

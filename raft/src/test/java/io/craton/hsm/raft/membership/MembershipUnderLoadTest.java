@@ -19,9 +19,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replacing members during writes and failures. */
+@Tag("full")
 class MembershipUnderLoadTest {
 
     private final TestCluster cluster = TestCluster.shared();

@@ -16,12 +16,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A replica that receives an incomplete snapshot reports only the entries it has, and catches up once it gets a
  * complete one.
  */
+@Tag("full")
 class FailedInstallTest {
     /** Each heartbeat of the leader tries to send a snapshot, and each second there is a new entry. */
     private static final Duration A_WHILE = Duration.ofSeconds(2);

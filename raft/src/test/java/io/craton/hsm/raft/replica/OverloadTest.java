@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stopped and continued by signals. Real load would slow down other tests.
  */
 @Timeout(120)
+@Tag("full")
 class OverloadTest {
     /** Pauses for longer than any normal election timeout, then runs for a few heartbeats. */
     private static final String STARVE =

@@ -18,10 +18,12 @@ import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The certificates and then the CA of a running cluster are replaced without restarting a node. */
+@Tag("full")
 class RaftCertificatesTest {
 
     @TempDir

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void acknowledgesNothingToALeaderThatHasNoMajorityWithoutIt() {
         cluster = TestCluster.shared();
         TestWriter writer = new TestWriter(cluster);
@@ -108,6 +110,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void restartsAfterAnInterruption() {
         cluster = TestCluster.shared();
         TestWriter writer = new TestWriter(cluster);
@@ -171,6 +174,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void foundsOnlyOnce() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         Path data = cluster.settings("n1").dataDirectory();
@@ -186,6 +190,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void resumesAnInterruptedFounding() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         cluster.stop("n1");

@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads and follows a node's audit log over real connections. */
+@Tag("full")
 class AuditServiceTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration LONGEST_FOLLOWING = Duration.ofSeconds(30);

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that hold connections open or send requests slowly cannot block other clients. */
 @Timeout(60)
+@Tag("full")
 class HeldConnectionsTest {
     private static final int PATIENCE_MILLIS = 30_000;
 

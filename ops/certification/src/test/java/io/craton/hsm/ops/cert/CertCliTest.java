@@ -15,9 +15,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class CertCliTest {
     private static final String VECTORS = """
             {"vsId":7,"algorithm":"SHA2-256","revision":"1.0","testGroups":[{"tgId":1,"testType":"%s","tests":[{"tcId":1,"msg":"616263","len":24}]}]}""";

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Signs with a SoftHSM2 key. Uses separate processes because SoftHSM2 reads its environment only once. */
+@Tag("full")
 class TokenSigningTest {
     private static final String MODULE = "/usr/lib/softhsm/libsofthsm2.so";
     private static final String PIN = "123456";

@@ -241,6 +241,7 @@ class AdminApiIT {
     /** 100 000 objects with {@code -Dcraton.long=true}. */
     @Test
     @Order(5)
+    @Tag("full")
     void pagesThroughMoreObjectsThanAnAnswerHolds() {
         int objects = Boolean.getBoolean("craton.long") ? 100_000 : 2_500;
         cluster.run(

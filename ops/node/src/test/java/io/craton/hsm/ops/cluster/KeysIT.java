@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests docs/operate/keys.md, and the statistics of a key that is used through several nodes. */
 @Tag("cluster")
 @Timeout(400)
+@Tag("full")
 class KeysIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 @Timeout(500)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class KilledNodeIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills two of three nodes while applications use the third, which may continue to verify signatures. */
 @Tag("faults")
+@Tag("full")
 class MinorityIT {
     private static final Duration PATIENCE = Duration.ofSeconds(100);
 
