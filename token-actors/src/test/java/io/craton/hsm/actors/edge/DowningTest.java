@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The actor cluster follows Raft during a partition. The downing delay is two seconds instead of a day. */
+@Tag("full")
 class DowningTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -21,6 +21,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /** The journal keeps nothing of ended sessions. */
 @Timeout(180)
 @ExtendWith(FakeCluster.Shared.class)
+@Tag("full")
 class EndedSessionTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -34,7 +34,7 @@ public final class FakeConsensus {
 
     private final Map<String, ActorSystem> systems = new HashMap<>();
     private final Set<String> deluded = new HashSet<>();
-    private Optional<String> leader = Optional.empty();
+    private volatile Optional<String> leader = Optional.empty();
     private long term;
     private int checksToFail;
     private final Map<String, Integer> vainForgets = new HashMap<>();
@@ -56,7 +56,8 @@ public final class FakeConsensus {
         return views.computeIfAbsent(node, View::new);
     }
 
-    synchronized boolean leads(String node) {
+    /** Takes no lock, because the log calls it under its own. */
+    boolean leads(String node) {
         return leader.equals(Optional.of(node));
     }
 
@@ -122,6 +123,10 @@ public final class FakeConsensus {
 
     private synchronized List<byte[]> replicaOf(String node, String id) {
         return replicas.getOrDefault(node, log.copy()).getOrDefault(id, List.of());
+    }
+
+    private synchronized boolean isWrittenOn(String node, String id) {
+        return replicas.containsKey(node) ? !replicaOf(node, id).isEmpty() : log.last(id) > 0;
     }
 
     private synchronized long changesOn(String node) {
@@ -264,7 +269,7 @@ public final class FakeConsensus {
 
         @Override
         public boolean isWritten(String persistenceId) {
-            return !replicaOf(node, persistenceId).isEmpty();
+            return isWrittenOn(node, persistenceId);
         }
 
         @Override
