@@ -134,7 +134,7 @@ class AdministrationTest {
                 done(admin.sessions(slot, Optional.of(user.id()), new SessionHandle(0), 10, deadline()));
         assertThat(sessions.entries()).containsExactly(new SessionEntry(session, user.id(), true));
         assertThat(sessions.isLast()).isTrue();
-        assertRefused(admin.token(new SlotId(SlotId.MAX_SLOTS), deadline()), Fault.SLOT_ID_INVALID);
+        assertRefused(admin.token(FakeCluster.MISSING_SLOT, deadline()), Fault.SLOT_ID_INVALID);
     }
 
     @Test

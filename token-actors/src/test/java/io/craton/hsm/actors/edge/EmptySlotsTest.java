@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class EmptySlotsTest {
-    private static final SlotId LAST = new SlotId(SlotId.MAX_SLOTS - 1);
+    private static final SlotId LAST = new SlotId(FakeCluster.MISSING_SLOT.value() - 1);
 
     private static List<Integer> listed(TestApplication application) {
         return done(application.at().ask(application.call(), new HsmRequest.ListTokens())).stream()
@@ -44,19 +44,19 @@ class EmptySlotsTest {
 
             application.initToken(new SlotId(0));
             application.initToken(LAST);
-            assertThat(listed(application)).containsExactly(0, 1, 255);
-            assertThat(slotsWithActors(cluster)).containsExactlyInAnyOrder("0", "1", "255");
+            assertThat(listed(application)).containsExactly(0, 1, 254);
+            assertThat(slotsWithActors(cluster)).containsExactlyInAnyOrder("0", "1", "254");
 
             cluster.consensus().lead("n1");
-            assertThat(listed(application)).as("in a new term").containsExactly(0, 1, 255);
+            assertThat(listed(application)).as("in a new term").containsExactly(0, 1, 254);
 
             TokenView last = done(cluster.admin("n1").token(LAST, deadline())).view();
             done(cluster.admin("n1").blankToken(LAST, last.serial(), new RequestId(application.id(), 99), deadline()));
             assertThat(cluster.admin("n1").tokenSlots(deadline()).all()).containsExactly(new SlotId(0));
 
             application.initToken(LAST);
-            application.restrict("web", AccessPolicy.unrestricted(SlotSet.of(List.of(100, 200, 255))));
-            assertThat(listed(application)).containsExactly(100, 255);
+            application.restrict("web", AccessPolicy.unrestricted(SlotSet.of(List.of(100, 200, 254))));
+            assertThat(listed(application)).containsExactly(100, 254);
         }
     }
 }

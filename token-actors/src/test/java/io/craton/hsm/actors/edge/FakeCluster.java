@@ -70,7 +70,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 public final class FakeCluster implements AutoCloseable {
     public static final List<String> NODES = List.of("n1", "n2", "n3");
-    private static final int SLOTS = SlotId.MAX_SLOTS;
+    private static final int SLOTS = SlotId.MAX_SLOTS - 1;
+
+    /** The only slot that the cluster does not have. */
+    static final SlotId MISSING_SLOT = new SlotId(SLOTS);
     private static final Duration START = Duration.ofSeconds(60);
     private static final int CRYPTO_THREADS = 4;
 

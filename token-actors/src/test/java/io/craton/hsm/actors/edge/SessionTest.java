@@ -64,10 +64,10 @@ class SessionTest {
     @Test
     void refusesSlotsAndSessionsThatAreNone() {
         assertRefused(
-                application.at().ask(application.call(), new HsmRequest.OpenSession(new SlotId(200), true)),
+                application.at().ask(application.call(), new HsmRequest.OpenSession(FakeCluster.MISSING_SLOT, true)),
                 Fault.SLOT_ID_INVALID);
         assertRefused(
-                application.at().ask(application.call(), new HsmRequest.GetToken(new SlotId(200))),
+                application.at().ask(application.call(), new HsmRequest.GetToken(FakeCluster.MISSING_SLOT)),
                 Fault.SLOT_ID_INVALID);
         for (long handle :
                 new long[] {0, 1, -1, 200, SessionHandle.of(slot, 1_000_000).value()}) {
