@@ -7,8 +7,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +40,15 @@ final class AttributeWriter {
      */
     static List<Wire.AttributeResult> results(long[] numbers, List<AttributeAnswer> answers) {
         List<Wire.AttributeResult> results = new ArrayList<>(numbers.length);
-        // Repeated types share one copy of their value.
-        Map<AttributeType, Wire.AttributeResult> byType = new EnumMap<>(AttributeType.class);
-        Iterator<AttributeAnswer> next = answers.iterator();
+        List<AttributeType> known = known(numbers);
+        // Repeated numbers share one copy of their value. Two numbers of one type have different encodings.
+        Map<Long, Wire.AttributeResult> byNumber = new HashMap<>();
         for (long number : numbers) {
             @Nullable AttributeType type = ObjectNumbers.attribute(number);
-            results.add(type == null ? INVALID : byType.computeIfAbsent(type, _ -> result(number, next.next())));
+            results.add(
+                    type == null
+                            ? INVALID
+                            : byNumber.computeIfAbsent(number, _ -> result(number, answers.get(known.indexOf(type)))));
         }
         return results;
     }

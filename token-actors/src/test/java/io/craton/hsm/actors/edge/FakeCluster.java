@@ -74,6 +74,7 @@ public final class FakeCluster implements AutoCloseable {
 
     /** The only slot that the cluster does not have. */
     static final SlotId MISSING_SLOT = new SlotId(SLOTS);
+
     private static final Duration START = Duration.ofSeconds(60);
     private static final int CRYPTO_THREADS = 4;
 

@@ -96,7 +96,8 @@ public record FakeNode(
 
     @Override
     public Optional<StorageStatus> storage() {
-        return admin.map(_ -> new StorageStatus(List.of(), List.of(), false, new StorageStatus.Scrub(1, 4096, Optional.of(Instant.EPOCH))));
+        return admin.map(_ -> new StorageStatus(
+                List.of(), List.of(), false, new StorageStatus.Scrub(1, 4096, Optional.of(Instant.EPOCH))));
     }
 
     @Override
