@@ -175,10 +175,18 @@ final class BackupResource {
     private RouteResult<BackupList> list(BackupScheduler service) throws BackupException {
         StoredBackups stored = service.backups().stored();
         List<BackupStore.Entry> all = stored.list();
-        // The list is needed most when there is no majority.
-        Schedule schedule = view(service, service.knownSchedule());
+        Schedule schedule = view(service, latestSchedule(service));
         return RouteResult.of(
                 new BackupList(access.self().node(), stored.location(), schedule, all.size(), shown(all)));
+    }
+
+    private static BackupSchedule latestSchedule(BackupScheduler service) {
+        try {
+            return service.schedule();
+        } catch (UnavailableException e) {
+            // The list is needed most when there is no majority.
+            return service.knownSchedule();
+        }
     }
 
     private static List<StoredBackup> shown(List<BackupStore.Entry> entries) {
