@@ -50,7 +50,7 @@ public final class DocumentedPage {
     }
 
     /** The start of a script in which a second security officer approves each request, and the command is then repeated. */
-    static String approving(TestCluster cluster) {
+    public static String approving(Path secondOfficer) {
         return """
                 bin/craton-admin() {
                   command bin/craton-admin "$@" 2>last-errors && { cat last-errors; return; }
@@ -59,7 +59,7 @@ public final class DocumentedPage {
                   command bin/craton-admin approval approve "$request" --certificate %1$s.pem --private-key %1$s.key
                   command bin/craton-admin "$@"
                 }
-                """.formatted(cluster.secondOfficer());
+                """.formatted(secondOfficer);
     }
 
     /** Runs a script in {@code directory} until a command fails, and returns the output. */

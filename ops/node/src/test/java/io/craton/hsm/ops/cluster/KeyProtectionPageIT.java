@@ -23,7 +23,7 @@ class KeyProtectionPageIT {
             ProtectedClusterIT.awaitLevel(AdminProgram.demo(cluster, directory));
 
             String output = DocumentedPage.shell(
-                    "exec 2>&1\n" + DocumentedPage.approving(cluster) + script, cluster, directory);
+                    "exec 2>&1\n" + DocumentedPage.approving(cluster.secondOfficer()) + script, cluster, directory);
 
             assertThat(output)
                     .contains(

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.packaging;
 
+import static io.craton.hsm.ops.cluster.DocumentedPage.approving;
 import static io.craton.hsm.ops.cluster.DocumentedPage.blocks;
 import static io.craton.hsm.ops.cluster.DocumentedPage.commands;
 import static io.craton.hsm.ops.cluster.DocumentedPage.examples;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,10 +120,10 @@ class OperatorPagesIT {
                 .replace("--label billing", "--label payments")
                 .replace(
                         "token create",
-                        "token create --so-pin-file $CRATON_SO_PIN_FILE --user-pin-file $CRATON_USER_PIN_FILE")
-                .replace("token delete", "token delete --yes");
+                        "token create --so-pin-file $CRATON_SO_PIN_FILE --user-pin-file $CRATON_USER_PIN_FILE");
 
-        assertThat(run(without("force-init|change-so|Continue", script))).contains("payments");
+        assertThat(run(without("force-init|token delete|change-so|Continue", script)))
+                .contains("payments");
     }
 
     @Test
@@ -155,7 +157,11 @@ class OperatorPagesIT {
     @Test
     @Order(LATE)
     void theClusterKeyIsProtectedAndUnsealed() throws IOException {
-        assertThat(run(commands(page("cluster-key-protection")))).contains("Unsealed: n1", "Protection: file");
+        run("bin/craton operator-certificate --group security-officers --group approvers second-officer");
+        String approver = approving(Path.of("/root/demo/operators/second-officer"));
+
+        assertThat(run(approver + commands(page("cluster-key-protection"))))
+                .contains("Unsealed: n1", "Protection: file");
     }
 
     @Test
