@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.remote.RARP;
@@ -36,8 +37,11 @@ class QuarantineWatchTest {
         }
     }
 
-    /** Throws if there is no answer. */
-    private static boolean ping(NodeSystem from) {
-        return TestCluster.ping(from, "n8", "hello", PING).toCompletableFuture().join() != null;
+    /** Throws if there is no answer. A system that ends meanwhile no longer times out its requests. */
+    private static boolean ping(NodeSystem from) throws Exception {
+        return TestCluster.ping(from, "n8", "hello", PING)
+                        .toCompletableFuture()
+                        .get(PING.toMillis(), TimeUnit.MILLISECONDS)
+                != null;
     }
 }
