@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.storage;
 
 import io.craton.hsm.core.codec.Check;
+import io.craton.hsm.core.codec.Checksummed;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.proto.PeerMemoryProto;
 import io.craton.hsm.raft.GroupId;
@@ -8,12 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,9 +44,9 @@ public final class PeerMemory {
         PeerMemory memory = new PeerMemory(directory.root().resolve("peers"));
         if (Files.exists(memory.file)) {
             try (InputStream in = Files.newInputStream(memory.file)) {
-                PeerMemoryProto found =
-                        Check.parse(PeerMemoryProto.parser(), in.readNBytes(MAX_BYTES + 1), MAX_BYTES, "the file");
-                Check.that(found.equals(withChecksum(found.toBuilder())), "the checksum is wrong");
+                byte[] content = Checksummed.unwrap(in.readNBytes(MAX_BYTES))
+                        .orElseThrow(() -> new DamagedException("the checksum is wrong"));
+                PeerMemoryProto found = Check.parse(PeerMemoryProto.parser(), content, MAX_BYTES, "the file");
                 memory.held.putAll(found.getHeldMap());
                 memory.forked.addAll(found.getForkedList());
                 memory.saved = found;
@@ -56,12 +55,6 @@ public final class PeerMemory {
             }
         }
         return memory;
-    }
-
-    private static PeerMemoryProto withChecksum(PeerMemoryProto.Builder content) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(content.clearChecksum().build().toByteArray());
-        return content.setChecksum((int) checksum.getValue()).build();
     }
 
     /** The highest committed entry that {@code node} is known to have stored; -1 if none. */
@@ -89,16 +82,15 @@ public final class PeerMemory {
 
     /** Replaces the file atomically, if anything has changed. Logs a failure; the next call tries again. */
     public synchronized void save() {
-        PeerMemoryProto now =
-                withChecksum(PeerMemoryProto.newBuilder().putAllHeld(held).addAllForked(forked));
+        PeerMemoryProto now = PeerMemoryProto.newBuilder()
+                .putAllHeld(held)
+                .addAllForked(forked)
+                .build();
         if (now.equals(saved)) {
             return;
         }
         try {
-            Path draft = Files.write(file.resolveSibling("peers.new"), now.toByteArray());
-            Disk.REAL.sync(draft);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            Disk.REAL.sync(Disk.parent(file));
+            Disk.REAL.replace(file, Checksummed.wrap(now.toByteArray()));
             saved = now;
             isFailing = false;
         } catch (IOException e) {
