@@ -19,6 +19,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
@@ -83,6 +85,19 @@ class DocumentedCommandsTest {
                                 .filter(name -> !programs.contains(name)
                                         && !OTHER_NAME.matcher(name).matches())))
                 .isEmpty();
+    }
+
+    /** The script has its own help texts, because it must show them without a build. */
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "recover", "restore"})
+    void theHelpOfTheSourceTreeNamesEveryOption(String command) {
+        String help = read(Repository.resolve("bin/craton"))
+                .split("Usage: \\$command_name " + command + " ", 2)[1]
+                .split("\nEOF", 2)[0];
+
+        assertThat(node.getSubcommands().get(command).getCommandSpec().options())
+                .filteredOn(option -> !option.usageHelp() && !option.versionHelp())
+                .allSatisfy(option -> assertThat(help).contains(option.longestName()));
     }
 
     /** Other users see arguments in the process list, and sudo writes them to the system log. */
