@@ -34,7 +34,7 @@ final class BreakGlassCommands {
         public Integer call() throws CliException {
             confirmation.require(() -> "The current break-glass password stops working, and its sessions end.");
             JsonNode rotated = request();
-            print(rotated, () -> rotated.path("password").asText());
+            print(rotated, () -> rotated.path("password").asText() + System.lineSeparator());
             note("Keep this password in a safe place. It cannot be shown again.");
             return ExitCode.OK;
         }
