@@ -1,5 +1,7 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.core.object.rules.KeyRule;
+import java.util.Optional;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.EncapsulatedKey;
 import io.craton.hsm.actors.OperationSpec;
@@ -95,12 +97,14 @@ final class KeyEncapsulation {
                         .flatMap(secret -> factory.receive(call, session, attributes, secret)));
     }
 
-    /** A mechanism that can also unwrap could recover a wrapped key here, so the unwrap policy applies. */
+    /** A mechanism that can also unwrap or derive could recover the same key here, so the same rules apply. */
     private Outcome<Attributes> permitted(Call call, Attributes key, Attributes privateKey, Mechanism mechanism) {
-        return mechanism.does(Operation.UNWRAP)
-                ? call.rules()
-                        .enforce(keyPolicy.get().checkUnwrap(key, privateKey, mechanism))
-                        .map(_ -> key)
-                : Outcome.done(key);
+        Optional<KeyRule> violated = Optional.empty();
+        if (mechanism.does(Operation.UNWRAP)) {
+            violated = keyPolicy.get().checkUnwrap(key, privateKey, mechanism);
+        } else if (mechanism.does(Operation.DERIVE) && mechanism.does(Operation.DECAPSULATE)) {
+            violated = ObjectRules.checkDerive(mechanism, List.of(privateKey), key);
+        }
+        return call.rules().enforce(violated).map(_ -> key);
     }
 }

@@ -1,5 +1,7 @@
 package io.craton.hsm.actors.edge;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import io.craton.hsm.actors.KeyPairHandles;
 import static io.craton.hsm.actors.edge.StateFixture.flags;
 import static io.craton.hsm.actors.edge.StateFixture.use;
 import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
@@ -34,6 +36,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(FakeCluster.Shared.class)
 class KeyDisclosureTest {
     private static final Octets RANDOMS = Octets.wrap(new byte[64]);
+
+    private static final Octets P256_GENERATOR =
+            Octets.ofHex("046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296"
+                    + "4fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5");
 
     private final StateFixture keys;
 
@@ -117,6 +123,63 @@ class KeyDisclosureTest {
                         derive(hkdf(Mechanism.HKDF_DERIVE, known, guarded), readable(16)),
                         derive(hkdf(Mechanism.HKDF_DATA, guarded, known), Attributes.builder())))
                 .containsOnly(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
+    }
+
+    @Test
+    void makesNoCopyThatWouldEscapeTheDeriveTemplate() {
+        ObjectHandle guarded = secret(withSecretOutput(sensitive(32), AttributeType.DERIVE_TEMPLATE));
+
+        assertRefused(derive(xorWithZeros(guarded), sensitive(32)), Fault.TEMPLATE_INCONSISTENT);
+    }
+
+    @Test
+    void derivesNoSecretOutputThatIsOnlyAFewBytesLongerThanAnother() {
+        ObjectHandle guarded = secret(withSecretOutput(sensitive(32), AttributeType.DERIVE_TEMPLATE));
+        ObjectHandle fixed = secret(sensitive(32)
+                .put(AttributeType.DERIVE_TEMPLATE, AttributeValue.of(sensitive(20).build())));
+
+        done(derive(use(Mechanism.SHA256_KEY_DERIVATION, guarded), sensitive(24)));
+        done(derive(use(Mechanism.SHA256_KEY_DERIVATION, fixed), sensitive(20)));
+        assertRefused(
+                derive(use(Mechanism.SHA256_KEY_DERIVATION, guarded), sensitive(17)), Fault.TEMPLATE_INCONSISTENT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DERIVE_TEMPLATE", "DECAPSULATE_TEMPLATE"})
+    void keepsASharedSecretSecretInBothFunctionsThatComputeIt(AttributeType template) {
+        KeyPairHandles pair = done(keys.ask(new HsmRequest.GenerateKeyPair(
+                keys.session,
+                Mechanism.EC_KEY_PAIR_GEN,
+                Template.of(StateFixture.with(AttributeType.EC_PARAMS, Octets.ofHex("06082a8648ce3d030107"))),
+                Template.of(withSecretOutput(flags(AttributeType.DERIVE, AttributeType.DECAPSULATE), template)
+                        .build()))));
+        OperationSpec derivation = ecdh(pair.privateKey(), P256_GENERATOR);
+
+        done(derive(derivation, sensitive(32)));
+        done(decapsulate(pair.privateKey(), sensitive(32)));
+        assertThat(List.of(
+                        derive(derivation, readable(32)),
+                        decapsulate(pair.privateKey(), readable(32)),
+                        decapsulate(pair.privateKey(), sensitive(1))))
+                .containsOnly(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
+    }
+
+    private static Attributes.Builder withSecretOutput(Attributes.Builder key, AttributeType template) {
+        return key.put(template, AttributeValue.of(flags(AttributeType.SENSITIVE).build()));
+    }
+
+    private static OperationSpec xorWithZeros(ObjectHandle key) {
+        return new OperationSpec(
+                Mechanism.XOR_BASE_AND_DATA, new MechanismParameters.Data(Octets.wrap(new byte[32])), key);
+    }
+
+    private static OperationSpec ecdh(ObjectHandle key, Octets peer) {
+        return new OperationSpec(Mechanism.ECDH1_DERIVE, new MechanismParameters.Ecdh(null, Octets.EMPTY, peer), key);
+    }
+
+    private Outcome<ObjectHandle> decapsulate(ObjectHandle key, Attributes.Builder template) {
+        return keys.ask(new HsmRequest.DecapsulateKey(
+                keys.session, ecdh(key, Octets.EMPTY), P256_GENERATOR.toByteArray(), Template.of(template.build())));
     }
 
     private static OperationSpec export(ObjectHandle master, Octets randoms) {

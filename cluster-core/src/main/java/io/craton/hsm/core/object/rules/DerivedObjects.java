@@ -1,5 +1,7 @@
 package io.craton.hsm.core.object.rules;
 
+import io.craton.hsm.core.mechanism.Operation;
+import java.util.stream.Stream;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -21,6 +23,9 @@ import java.util.function.Predicate;
  * meant to protect.
  */
 final class DerivedObjects {
+    /** The least difference between two lengths of a secret output. Fewer additional bytes could be guessed. */
+    private static final int LENGTH_STEP_BYTES = 8;
+
     private DerivedObjects() {}
 
     /** @param sources the base key, and then the keys that the parameters name */
@@ -29,17 +34,34 @@ final class DerivedObjects {
                 && KeyUse.isRevealedBy(mechanism.hash().orElseThrow(), sources.getFirst())) {
             return Optional.of(KeyRule.HASH_REVEALS_KEY);
         }
-        if (sources.stream().anyMatch(source -> protectsOutput(mechanism, source)) && canBeFoundOut(derived)) {
+        boolean isSecretExport = mechanism.parameters() == Kind.TLS_EXPORT && !KeyUse.isReadable(sources.getFirst());
+        if ((isSecretExport && canBeFoundOut(derived))
+                || sources.stream()
+                        .flatMap(source -> templates(mechanism, source))
+                        .anyMatch(imposed -> demandsSecrecy(imposed) && evades(imposed, mechanism, derived))) {
             return Optional.of(KeyRule.DERIVED_KEY_LESS_PROTECTED);
         }
         return checkContained(mechanism, sources, derived);
     }
 
-    private static boolean protectsOutput(Mechanism mechanism, Attributes source) {
-        Attributes imposed = source.template(AttributeType.DERIVE_TEMPLATE);
+    /** ECDH computes the same secret in a derivation and a decapsulation, and a private key can gain either use. */
+    private static Stream<Attributes> templates(Mechanism mechanism, Attributes source) {
+        return mechanism.does(Operation.DECAPSULATE)
+                ? Stream.of(AttributeType.DERIVE_TEMPLATE, AttributeType.DECAPSULATE_TEMPLATE).map(source::template)
+                : Stream.of(source.template(AttributeType.DERIVE_TEMPLATE));
+    }
+
+    private static boolean demandsSecrecy(Attributes imposed) {
         return imposed.flag(AttributeType.SENSITIVE)
-                || (imposed.has(AttributeType.EXTRACTABLE) && !imposed.flag(AttributeType.EXTRACTABLE))
-                || (mechanism.parameters() == Kind.TLS_EXPORT && !KeyUse.isReadable(source));
+                || (imposed.has(AttributeType.EXTRACTABLE) && !imposed.flag(AttributeType.EXTRACTABLE));
+    }
+
+    /** A key that contains its source would compute the same outputs, without the template. */
+    private static boolean evades(Attributes imposed, Mechanism mechanism, Attributes derived) {
+        Optional<Long> bytes = derived.number(AttributeType.VALUE_LEN);
+        return mechanism.algorithm().containsBaseKey()
+                || canBeFoundOut(derived)
+                || (bytes.orElse(0L) % LENGTH_STEP_BYTES != 0 && !bytes.equals(imposed.number(AttributeType.VALUE_LEN)));
     }
 
     /** Short keys are the beginning of longer ones, so an attacker could derive and guess one more byte at a time. */
@@ -68,7 +90,10 @@ final class DerivedObjects {
             return Optional.of(KeyRule.DERIVED_KEY_IS_PART_OF_SECRET);
         }
         if ((sensitive && !derived.flag(AttributeType.SENSITIVE))
-                || (!extractable && derived.flag(AttributeType.EXTRACTABLE))) {
+                || (!extractable && derived.flag(AttributeType.EXTRACTABLE))
+                || (sources.stream().anyMatch(has(AttributeType.WRAP_WITH_TRUSTED))
+                        && derived.flag(AttributeType.EXTRACTABLE)
+                        && !derived.flag(AttributeType.WRAP_WITH_TRUSTED))) {
             return Optional.of(KeyRule.DERIVED_KEY_LESS_PROTECTED);
         }
         return Optional.empty();

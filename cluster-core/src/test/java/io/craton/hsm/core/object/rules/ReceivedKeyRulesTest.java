@@ -113,4 +113,19 @@ final class ReceivedKeyRulesTest {
         assertThat(ObjectRules.derived(Mechanism.HKDF_DERIVE, Attributes.NONE, pair))
                 .isEqualTo(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
     }
+
+    @Test
+    void aKeyThatContainsAnotherNeedsATrustedWrappingKeyLikeIt() {
+        Attributes untrusted = Attributes.builder()
+                .put(AttributeType.SENSITIVE, true)
+                .put(AttributeType.EXTRACTABLE, true)
+                .build();
+        Attributes guarded =
+                untrusted.toBuilder().put(AttributeType.WRAP_WITH_TRUSTED, true).build();
+
+        assertThat(ObjectRules.checkDerive(Mechanism.XOR_BASE_AND_DATA, List.of(guarded), untrusted))
+                .contains(KeyRule.DERIVED_KEY_LESS_PROTECTED);
+        assertThat(ObjectRules.checkDerive(Mechanism.XOR_BASE_AND_DATA, List.of(guarded), guarded))
+                .isEmpty();
+    }
 }
