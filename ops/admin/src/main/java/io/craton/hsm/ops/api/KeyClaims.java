@@ -120,6 +120,10 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
         if (isAlone) {
             restrictions(about, attributes);
         }
+        // A key that could leave the token may have been unwrapped or imported again, with other uses.
+        if (isAlone && isConfined && attributes.flag(AttributeType.NEVER_EXTRACTABLE)) {
+            uses(about, attributes);
+        }
         return about;
     }
 
@@ -142,6 +146,9 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
                 .put("copyable", attributes.flag(AttributeType.COPYABLE))
                 .put("alwaysAuthenticate", attributes.flag(AttributeType.ALWAYS_AUTHENTICATE))
                 .put("wrapWithTrusted", attributes.flag(AttributeType.WRAP_WITH_TRUSTED));
+        }
+
+    private static void uses(ObjectNode about, Attributes attributes) {
         ArrayNode usages = about.putArray("usages");
         USAGES.stream().filter(attributes::flag).map(ObjectView::word).forEach(usages::add);
         ArrayNode mechanisms = about.putArray("allowedMechanisms");

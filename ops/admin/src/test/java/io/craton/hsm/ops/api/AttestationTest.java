@@ -189,6 +189,21 @@ class AttestationTest {
     }
 
     @Test
+    void claimsNoUsagesForAKeyThatCouldHaveBeenUnwrappedWithOthers() throws Exception {
+        selfSign();
+        String key = TransferTest.extractable(keys, "ec");
+        Template closed = Template.of(
+                Attributes.builder().put(AttributeType.EXTRACTABLE, false).build());
+        assertThat(keys.ask(session -> new HsmRequest.SetAttributes(session, handle(key), closed))
+                        .isDone())
+                .isTrue();
+
+        assertThat(claims(key).path("key").toString())
+                .contains("\"extractable\":false")
+                .doesNotContain("usages", "allowedMechanisms");
+    }
+
+    @Test
     void knowsOfCopiesInSessionsAndInDerivedKeys() throws Exception {
         selfSign();
         String copied = keys.generate("aes", "copied");

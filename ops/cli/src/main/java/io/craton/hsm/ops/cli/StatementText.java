@@ -75,7 +75,7 @@ final class StatementText {
                 key.has("usages")
                         ? ClusterText.joined(key.path("usages"))
                                 + (key.path("modifiable").asBoolean() ? " (can be changed)" : "")
-                        : UNKNOWN);
+                        : "unknown, because it may have copies with other usages");
     }
 
     private static String now(JsonNode flag, String ifTrue, String ifFalse) {
