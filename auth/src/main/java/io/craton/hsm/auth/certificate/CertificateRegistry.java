@@ -62,7 +62,7 @@ public record CertificateRegistry(
     public boolean hasRoomFor(CertificateRevocation revocation) {
         return revocations.size() < MAX_REVOCATIONS
                 || revocations.stream().anyMatch(revocation::replaces)
-                || (!revocation.serial().isEmpty() && enrolled.stream().anyMatch(revocation::covers));
+                || enrolled.stream().anyMatch(it -> it.serial().equals(revocation.serial()) && revocation.covers(it));
     }
 
     /** The registry after an event for which it has room. */

@@ -28,8 +28,12 @@ public record CertificateRevocation(String name, String serial, OperatorId by, l
                 .isSamePerson(new OperatorId(OperatorId.CERTIFICATE, operator));
     }
 
+    /** Also true for a certificate that was renewed from the revoked certificate of a CA. */
     public boolean covers(EnrolledCertificate enrolled) {
-        return isOf(enrolled.name()) && (serial.isEmpty() || serial.equals(enrolled.serial()));
+        return isOf(enrolled.name())
+                && (serial.isEmpty()
+                        || serial.equals(enrolled.serial())
+                        || enrolled.origin().filter(it -> it.serial().equals(serial)).isPresent());
     }
 
     /** Whether it covers a certificate of a CA. */

@@ -274,6 +274,17 @@ final class OperatorCertificateResource {
                 + " of operator " + quote(revocation.name());
     }
 
+    /** A thief may have renewed the certificate that is revoked. */
+    private static String remaining(CertificateRegistry registry, CertificateRevocation revocation) {
+        long valid = registry.enrolled().stream()
+                .filter(it -> revocation.isOf(it.name()) && it.isValid(revocation.atMillis()) && !revocation.covers(it))
+                .count();
+        return valid == 0
+                ? ""
+                : " The operator still has " + ChangeSummary.count(valid, "valid enrolled certificate")
+                        + ". If a key was stolen, revoke again without a serial number.";
+    }
+
     private RouteResult<CertificatesChanged> revoke(CertificateRevocation revocation) {
         RouteResult<CertificatesChanged> revoked = ifEnabled(service -> service.certificates()
                 .change(registry -> change(
@@ -290,7 +301,7 @@ final class OperatorCertificateResource {
                                                 .filter(revocation::covers)
                                                 .count(),
                                         "enrolled certificate")
-                                + " and any matching certificate of a CA.")));
+                                + " and any matching certificate of a CA." + remaining(registry, revocation))));
         // A sign-in is usable only together with a valid certificate, so the revocation holds even if this fails.
         return revoked.then(result -> {
             var _ = OptionalServices.ofSignIn(

@@ -288,6 +288,23 @@ class OperatorCertificateTest {
         assertStatus(403, renew(external, "ruth", selfSigned("/OU=officers/CN=ruth")));
     }
 
+    @Test
+    void revokingASerialNumberAlsoEndsOrNamesTheRenewals() throws Exception {
+        X509Certificate stolen = node.holder("sven", "viewers").chain().getFirst();
+        X509Certificate enrolled = enrolled("sven", "/OU=viewers").chain().getFirst();
+        Path renewed = selfSigned("/OU=viewers/CN=sven");
+        assertStatus(200, renew(node.holder(List.of(stolen)), "sven", renewed));
+
+        Reply reply = node.post(
+                olga(),
+                OPERATOR_CERTIFICATE_REVOKE,
+                Map.of("name", "sven", "serial", stolen.getSerialNumber().toString(16)));
+
+        assertThat(isAccepted(renewed)).isFalse();
+        assertThat(isAccepted(enrolled)).isTrue();
+        assertThat(reply.toString()).contains("still has 1 valid enrolled certificate");
+    }
+
     private Reply renew(Caller caller, String name, Path certificate) throws Exception {
         return node.post(
                 caller,
