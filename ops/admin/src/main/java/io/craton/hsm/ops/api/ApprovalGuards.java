@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api;
 
+import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_FINISH;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_GRANT;
@@ -134,6 +135,8 @@ final class ApprovalGuards {
             like(TOKEN_RESTORE, TOKEN_CREATE, TOKEN_INIT, KEY_GENERATE, KEY_IMPORT, TRANSFER_TRUST, KEY_ACTIVATE),
             like(TOKEN_RESTORE, KEY_LIMIT_SET, KEY_LIMIT_REMOVE, KEY_ROTATION_SET, KEY_ROTATION_REMOVE),
             like(BACKUP_SCHEDULE_SET, BACKUP_CREATE, BACKUP_EXPIRE),
+            // Older backups cannot be restored without the deleted keys.
+            like(CLUSTER_KEY_FINISH, BACKUP_EXPIRE),
             like(PIN_RESET, PIN_UNLOCK),
             like(APPLICATION_EVICT, SESSION_CLOSE),
             like(SESSION_CLOSE, APPLICATION_EVICT),
@@ -147,7 +150,8 @@ final class ApprovalGuards {
             like(KEY_IMPORT, KEY_GENERATE),
             like(KEY_DEACTIVATE, KEY_SUSPEND, KEY_COMPROMISE),
             like(KEY_COMPROMISE, KEY_SUSPEND, KEY_DEACTIVATE),
-            like(KEY_LIMIT_SET, KEY_LIMIT_REMOVE),
+            // A limit that is used up stops a key.
+            like(KEY_LIMIT_SET, KEY_LIMIT_REMOVE, KEY_SUSPEND),
             like(KEY_LIMIT_REMOVE, KEY_LIMIT_SET),
             like(KEY_ROTATE, ROTATION),
             like(KEY_ROTATION_COMPLETE, ROTATION),
