@@ -48,8 +48,8 @@ final class UnknownOutcome {
 
     /** Returns the route with a handler that reports a missing answer to its change as an unknown outcome. */
     static <Q extends Record, R> Route<Q, R> reportedBy(Route<Q, R> route) {
-        // Every change that matters supports approval.
-        if (!route.operation().supportsApproval()) {
+        // Every change that matters supports approval, or is covered by the approval of a migration.
+        if (!route.operation().supportsApproval() && route.operation() != AdminOperation.MIGRATION_BATCH) {
             return route;
         }
         return route.handledBy(call -> reported(

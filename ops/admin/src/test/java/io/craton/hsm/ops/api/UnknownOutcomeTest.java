@@ -74,6 +74,32 @@ class UnknownOutcomeTest {
     }
 
     @Test
+    @SuppressWarnings("unchecked")
+    void canTellAfterwardsWhetherAKeyWasSuspended() {
+        try (KeyFixture keys = new KeyFixture()) {
+            Map<String, String> path = Map.of("slot", "0", "key", keys.generate("aes", "stopped"));
+            var route = (Route<KeyStateResource.StateRequest, ?>) new KeyStateResource(keys.node())
+                    .routes().stream()
+                            .filter(each -> each.operation() == AdminOperation.KEY_SUSPEND)
+                            .findFirst()
+                            .orElseThrow();
+            UnknownOutcome unknown = new UnknownOutcome();
+
+            var _ = unknown.during(() -> route.handler()
+                    .handle(new ApiCall<>(
+                            "0123",
+                            "192.0.2.1",
+                            List.of(),
+                            Optional.of(OLGA),
+                            path,
+                            new KeyStateResource.StateRequest("test"),
+                            System.nanoTime() + PATIENCE.toNanos())));
+
+            await().atMost(PATIENCE).until(() -> unknown.check().orElseThrow().isMade().orElse(false));
+        }
+    }
+
+    @Test
     void aNodeThatIsStartingKnowsThatItChangedNothing() {
         assertThat(refusal(new TokenResource(FakeNode.AWAY).routes(), AdminOperation.TOKEN_CREATE, newToken())
                         .kind())
