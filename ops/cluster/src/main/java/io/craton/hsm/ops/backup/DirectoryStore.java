@@ -32,6 +32,10 @@ record DirectoryStore(Path directory) implements BackupStore {
         try {
             createPrivate(directory);
             deleteDrafts(name.cluster());
+            // The backup was made in the node's data directory.
+            if (Files.getFileStore(file).equals(Files.getFileStore(directory))) {
+                DataDiskReserve.requireRoom(directory, Files.size(file));
+            }
             PrivateFile.replace(directory.resolve(name.toString()), out -> Files.copy(file, out));
         } catch (FileSystemException e) {
             throw "Read-only file system".equals(e.getReason())

@@ -89,6 +89,7 @@ public final class TokenBackupFiles {
             if (offset > Files.size(file)) {
                 throw new BackupException("the parts of a backup must be sent in order");
             }
+            DataDiskReserve.requireRoom(directory, bytes.length);
             try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
                 out.seek(offset);
                 out.write(bytes);
