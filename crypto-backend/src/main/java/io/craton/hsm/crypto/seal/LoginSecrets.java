@@ -31,6 +31,9 @@ public final class LoginSecrets implements AutoCloseable {
     /** The length of {@link Id#digest}. */
     public static final int DIGEST_BYTES = 32;
 
+    /** The name of their directory in a node's data directory. */
+    public static final String DIRECTORY = "logins";
+
     private static final Pattern FILE_NAME = Pattern.compile("(\\d{1,6})-([0-9a-f]{64})");
 
     /** @param digest the SHA-256 of the secret, which also reveals a damaged file */
@@ -60,7 +63,7 @@ public final class LoginSecrets implements AutoCloseable {
     /** Reads the secrets in a directory, which need not exist. Skips unreadable files, and erases damaged ones. */
     public static LoginSecrets in(Path directory) {
         LoginSecrets found = new LoginSecrets(Optional.of(directory));
-        for (File file : Objects.requireNonNullElse(directory.toFile().listFiles(File::isFile), new File[0])) {
+        for (File file : files(directory)) {
             try {
                 found.load(file.toPath());
             } catch (IOException e) {
@@ -68,6 +71,17 @@ public final class LoginSecrets implements AutoCloseable {
             }
         }
         return found;
+    }
+
+    /** Overwrites and deletes all files in a directory of secrets, which need not exist. */
+    public static void eraseAll(Path directory) throws IOException {
+        for (File file : files(directory)) {
+            overwriteAndDelete(file.toPath());
+        }
+    }
+
+    private static File[] files(Path directory) {
+        return Objects.requireNonNullElse(directory.toFile().listFiles(File::isFile), new File[0]);
     }
 
     private void load(Path file) throws IOException {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.members;
 
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,8 +24,19 @@ public final class RemovalMarker {
         return Files.exists(directory.resolve(FILE));
     }
 
-    /** Creates the file durably. Call this before the node exits. */
+    /**
+     * Creates the file durably, and erases the login secrets, because the node will not learn of a logout. Call this
+     * before the node exits.
+     */
     public void create() throws IOException {
+        try {
+            LoginSecrets.eraseAll(directory.resolve(LoginSecrets.DIRECTORY));
+        } finally {
+            createFile();
+        }
+    }
+
+    private void createFile() throws IOException {
         Path file = directory.resolve(FILE);
         if (!Files.exists(file)) {
             Files.createFile(file);

@@ -183,7 +183,7 @@ final class NodeMembership implements AutoCloseable {
             try {
                 mark.create();
             } catch (IOException e) {
-                LOG.error("cannot write the marker file that records this node's removal", e);
+                LOG.error("cannot record this node's removal, or erase its login secrets", e);
             }
             host.removed(mark.message(raft.name()));
         }

@@ -146,7 +146,10 @@ class NodeProcessTest {
                 .isInstanceOfSatisfying(
                         NodeStartException.class, e -> assertThat(e.isRemoval()).isFalse());
 
+        Path loginSecret = Files.write(Files.createDirectory(data.resolve("logins")).resolve("secret"), new byte[32]);
         new RemovalMarker(data).create();
+
+        assertThat(loginSecret).doesNotExist();
 
         for (NodeAssembly assembly : List.<NodeAssembly>of(c -> parts, ClusteredNode::start)) {
             assertThatThrownBy(() -> new NodeProcess(configuration, assembly).run())
