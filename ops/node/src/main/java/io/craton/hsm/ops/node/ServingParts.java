@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
@@ -185,7 +186,7 @@ final class ServingParts implements AutoCloseable {
                     consensus,
                     crypto,
                     clusterKey,
-                    LoginSecrets.in(configuration.node().dataDirectory().resolve("logins")),
+                    LoginSecrets.in(configuration.node().dataDirectory().resolve(LoginSecrets.DIRECTORY)),
                     memory,
                     configuration.cluster().slots(),
                     configuration.crypto().threads(),
@@ -257,8 +258,8 @@ final class ServingParts implements AutoCloseable {
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,
                     Clock.systemUTC()));
-            new PendingRevocations(admin, applications, foundation.operatorSettings(), audit.operators())
-                    .repeatAll(DisasterRecovery.raftDirectory(configuration));
+            new PendingRevocations(admin, applications, foundation.operatorSettings(), new OperatorRegister(operators, Clock.systemUTC()), audit.operators())
+.repeatAll(DisasterRecovery.raftDirectory(configuration));
             ServingParts parts = new ServingParts(
                     crypto,
                     system,

@@ -24,12 +24,15 @@ class RestoredRevocationsIT {
             admin.doneWhenAvailable("key generate --type ec --label leaked" + token);
             admin.done("key generate --type aes --label destroyed" + token);
             admin.done("application create stolen");
+            admin.done("application create renewed");
             admin.done("operator grant auditor --provider certificate --name eve");
             admin.done("backup schedule --keep-count 7");
             Path backup = Path.of(admin.json("backup create").path("file").asText());
             admin.done("key compromise leaked --reason test --yes" + token);
             admin.done("key destroy destroyed --yes" + token);
             admin.done("application revoke stolen --yes");
+            admin.done("application set renewed --add-credential cn:next --remove-credential cn:renewed");
+            admin.done("operator break-glass disable --yes");
             admin.done("operator revoke auditor --provider certificate --name eve");
             admin.done("operator certificate revoke mallory --yes");
 
@@ -44,6 +47,10 @@ class RestoredRevocationsIT {
             assertThat(admin.done("key show leaked" + token)).containsIgnoringCase("compromised");
             assertThat(admin.done("key show destroyed" + token)).containsIgnoringCase("suspended");
             assertThat(admin.done("application show stolen")).containsIgnoringCase("revoked");
+            assertThat(admin.json("application show renewed").path("credentials").toString())
+                    .contains("certificate:")
+                    .doesNotContain("cn:");
+            assertThat(admin.run("operator test local").toString()).contains("disabled");
             assertThat(admin.done("operator roles")).doesNotContain(" eve");
             assertThat(admin.done("operator certificate list")).contains("mallory");
             assertThat(admin.done("backup schedule")).contains("keep the newest 7");

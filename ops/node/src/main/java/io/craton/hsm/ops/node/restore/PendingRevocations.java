@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.node.restore;
 
+import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -45,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * the file is deleted after the last one.
  */
 public record PendingRevocations(
-        AdminService admin, ApplicationService applications, OperatorSettingsService operators, OperatorTrail trail) {
+        AdminService admin, ApplicationService applications, OperatorSettingsService operators, OperatorRegister signIns, OperatorTrail trail) {
     private static final Logger LOG = LoggerFactory.getLogger(PendingRevocations.class);
     private static final String FILE = "revocations";
     private static final OperatorId AUTHOR = new OperatorId("node", "restore");
@@ -78,8 +81,10 @@ public record PendingRevocations(
                         .orElseThrow(() -> new IllegalArgumentException("a line is not an audit record")))
                 .sorted(Comparator.comparing(AuditRecord::time))
                 .forEachOrdered(record -> {
-                    Revocation.liftedBy(record, record.time().isBefore(backup)).forEach(pending::remove);
                     Revocation.madeBy(record).forEach(revocation -> pending.put(revocation, record.time()));
+                    if (record.succeeded()) {
+                        Revocation.liftedBy(record, record.time().isBefore(backup)).forEach(pending::remove);
+                    }
                 });
         return pending;
     }
@@ -138,6 +143,10 @@ public record PendingRevocations(
                 change(new ApplicationCommand.RemoveGrant(name, Grant.parse(grant)));
             case Revocation.OfCertificate(String name, String serial) ->
                 revoke(new CertificateRevocation(name, serial, AUTHOR, atMillis));
+            case Revocation.OfCredential it -> remove(it);
+            case Revocation.OfBreakGlass _ -> signIns.disableBreakGlass();
+            case Revocation.OfSignIns it when it.withSecondFactor() -> signIns.resetSecondFactor(it.operator());
+            case Revocation.OfSignIns it -> signIns.endSessions(it.operator());
             case Revocation.OfRole it -> operators.change(now -> without(now, it));
             case Revocation.OfProvider(String name) ->
                 operators.change(now -> now.provider(name).isPresent() ? now.withoutProvider(name) : now);
@@ -154,6 +163,15 @@ public record PendingRevocations(
                 && fault != Fault.SLOT_ID_INVALID) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
         }
+    }
+
+    /** An application needs a credential, and its successor is lost. It gets a digest that no certificate has. */
+    private void remove(Revocation.OfCredential it) throws UnavailableException {
+        List<Credential> removed = List.of(it.credential());
+        boolean isLast = applications.read().find(it.application()).filter(found -> found.credentials().equals(removed)).isPresent();
+        Credential unusable = new Credential.Enrolled(Sha256.hex(it.application().getBytes(StandardCharsets.UTF_8)));
+        change(new ApplicationCommand.Change(
+                it.application(), ApplicationCommand.Settings.of(isLast ? List.of(unusable) : List.of(), removed)));
     }
 
     /** A refusal means that the backup does not have the application or the grant. */

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node.restore;
 
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.auth.OperatorId;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
@@ -17,6 +19,13 @@ sealed interface Revocation {
     record OfApplication(String name, boolean isDeleted) implements Revocation {}
 
     record OfGrant(String application, String grant) implements Revocation {}
+
+    record OfCredential(String application, Credential credential) implements Revocation {}
+
+    /** The password that the backup has was replaced or disabled. */
+    record OfBreakGlass() implements Revocation {}
+
+    record OfSignIns(OperatorId operator, boolean withSecondFactor) implements Revocation {}
 
     /** @param serial empty for all certificates of the operator */
     record OfCertificate(String operator, String serial) implements Revocation {}
@@ -48,6 +57,10 @@ sealed interface Revocation {
                 List.of(new OfCertificate(
                         name,
                         CertificateRevocation.serialOf(details.path("serial").asText())));
+            case APPLICATION_SET -> credentials(details, "removeCredentials");
+            case BREAK_GLASS_ROTATE, BREAK_GLASS_DISABLE -> List.of(new OfBreakGlass());
+            case OPERATOR_END_SESSIONS -> signIns(details, false);
+            case OPERATOR_RESET_SECOND_FACTOR -> signIns(details, true);
             case ROLE_REVOKE -> roles(details);
             case PROVIDER_REMOVE ->
                 List.of(new OfProvider(details.path("provider").asText()));
@@ -56,7 +69,7 @@ sealed interface Revocation {
     }
 
     /**
-     * The earlier revocations that a successful record makes unnecessary.
+     * The revocations that a successful record makes unnecessary: earlier ones, or its own.
      *
      * @param isInBackup something that was created again under a revoked name is the same only if the backup has it
      */
@@ -67,6 +80,9 @@ sealed interface Revocation {
             case KEY_ACTIVATE -> keys(record, "objects", KeyState.SUSPENDED);
             case APPLICATION_GRANT ->
                 List.of(new OfGrant(name, details.path("grant").asText()));
+            case APPLICATION_SET -> credentials(details, "addCredentials");
+            case BREAK_GLASS_ROTATE -> isInBackup ? List.of(new OfBreakGlass()) : List.of();
+            case OPERATOR_RESET_SECOND_FACTOR -> isInBackup ? signIns(details, true) : List.of();
             case ROLE_GRANT -> roles(details);
             case APPLICATION_CREATE ->
                 isInBackup ? List.of(new OfApplication(name, false), new OfApplication(name, true)) : List.of();
@@ -92,6 +108,25 @@ sealed interface Revocation {
                 .filter(text -> text.matches("\\d{1,18}"))
                 .map(text -> new ObjectHandle(Long.parseLong(text)))
                 .filter(handle -> handle.isWellFormed() && !handle.isSessionObject());
+    }
+
+    /** A record has a list as one text. A subject contains commas too, but none that a kind of credential follows. */
+    private static List<Revocation> credentials(JsonNode details, String detail) {
+        String list = details.path(detail).asText().replaceAll("^\\[|]$", "");
+        try {
+            return Stream.of(list.split(", (?=[a-z]+:|any-)"))
+                    .<Revocation>map(text -> new OfCredential(details.path("name").asText(), Credential.parse(text)))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            // The list is empty or absent.
+            return List.of();
+        }
+    }
+
+    private static List<Revocation> signIns(JsonNode details, boolean withSecondFactor) {
+        return OperatorId.of(details.path("provider").asText(), details.path("name").asText()).stream()
+                .<Revocation>map(operator -> new OfSignIns(operator, withSecondFactor))
+                .toList();
     }
 
     private static List<Revocation> roles(JsonNode details) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node.restore;
 
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.auth.OperatorId;
 import static io.craton.hsm.core.audit.Act.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,6 +87,29 @@ class LaterChangesTest {
         assertThat(String.join("\n", changes.report()))
                 .contains("* 2026-03-20T12:01:00Z key.compromise", "  2026-03-20T12:10:00Z SetPIN")
                 .doesNotContain("renewed", "spared", "Sign");
+    }
+
+    @Test
+    void repeatsTheRemovalOfCredentialsAndSecondFactors() throws IOException {
+        Act.Detail web = detail("name", "web");
+        done(-2, "break-glass.rotate");
+        done(-1, "operator.reset-second-factor", detail("provider", "ldap"), detail("name", "ann"));
+        done(1, "application.set", web, detail("removeCredentials", List.of("subject:CN=a, O=b", "cn:c", "cn:back")));
+        done(2, "application.set", web, detail("addCredentials", List.of("cn:back")));
+        done(3, "operator.reset-second-factor", detail("provider", "ldap"), detail("name", "eve"));
+
+        assertThat(pending(read(log.toString())))
+                .containsExactly(
+                        new Revocation.OfCredential("web", new Credential.Subject("CN=a,O=b")),
+                        new Revocation.OfCredential("web", new Credential.CommonName("c")),
+                        new Revocation.OfSignIns(new OperatorId("ldap", "eve"), true));
+    }
+
+    @Test
+    void doesNotReviveAReplacedBreakGlassPassword() throws IOException {
+        done(1, "break-glass.rotate");
+
+        assertThat(pending(read(log.toString()))).containsExactly(new Revocation.OfBreakGlass());
     }
 
     @Test
