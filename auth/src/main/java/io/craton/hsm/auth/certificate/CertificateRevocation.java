@@ -33,7 +33,9 @@ public record CertificateRevocation(String name, String serial, OperatorId by, l
         return isOf(enrolled.name())
                 && (serial.isEmpty()
                         || serial.equals(enrolled.serial())
-                        || enrolled.origin().filter(it -> it.serial().equals(serial)).isPresent());
+                        || enrolled.origin()
+                                .filter(it -> it.serial().equals(serial))
+                                .isPresent());
     }
 
     /** Whether it covers a certificate of a CA. */

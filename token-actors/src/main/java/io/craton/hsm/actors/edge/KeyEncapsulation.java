@@ -1,7 +1,5 @@
 package io.craton.hsm.actors.edge;
 
-import io.craton.hsm.core.object.rules.KeyRule;
-import java.util.Optional;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.EncapsulatedKey;
 import io.craton.hsm.actors.OperationSpec;
@@ -15,10 +13,12 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.Encapsulation;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Key encapsulation and decapsulation (PKCS#11 3.2, sections 5.18.8 and 5.18.9). Thread-safe. */

@@ -1,7 +1,5 @@
 package io.craton.hsm.actors.edge;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import io.craton.hsm.actors.KeyPairHandles;
 import static io.craton.hsm.actors.edge.StateFixture.flags;
 import static io.craton.hsm.actors.edge.StateFixture.use;
 import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
@@ -11,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.AttributeAnswer;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.Input;
+import io.craton.hsm.actors.KeyPairHandles;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Outputs that depend on the value of a key that cannot be read. */
 @ExtendWith(FakeCluster.Shared.class)
@@ -136,7 +136,9 @@ class KeyDisclosureTest {
     void derivesNoSecretOutputThatIsOnlyAFewBytesLongerThanAnother() {
         ObjectHandle guarded = secret(withSecretOutput(sensitive(32), AttributeType.DERIVE_TEMPLATE));
         ObjectHandle fixed = secret(sensitive(32)
-                .put(AttributeType.DERIVE_TEMPLATE, AttributeValue.of(sensitive(20).build())));
+                .put(
+                        AttributeType.DERIVE_TEMPLATE,
+                        AttributeValue.of(sensitive(20).build())));
 
         done(derive(use(Mechanism.SHA256_KEY_DERIVATION, guarded), sensitive(24)));
         done(derive(use(Mechanism.SHA256_KEY_DERIVATION, fixed), sensitive(20)));
@@ -165,7 +167,8 @@ class KeyDisclosureTest {
     }
 
     private static Attributes.Builder withSecretOutput(Attributes.Builder key, AttributeType template) {
-        return key.put(template, AttributeValue.of(flags(AttributeType.SENSITIVE).build()));
+        return key.put(
+                template, AttributeValue.of(flags(AttributeType.SENSITIVE).build()));
     }
 
     private static OperationSpec xorWithZeros(ObjectHandle key) {

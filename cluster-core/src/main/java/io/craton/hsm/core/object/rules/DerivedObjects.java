@@ -1,7 +1,5 @@
 package io.craton.hsm.core.object.rules;
 
-import io.craton.hsm.core.mechanism.Operation;
-import java.util.stream.Stream;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -9,6 +7,7 @@ import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -17,6 +16,7 @@ import io.craton.hsm.core.object.rules.AttributeRule.Occasion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Additional rules of C_DeriveKey: its output must not reveal the keys that it is computed from, or keys that they are
@@ -47,7 +47,8 @@ final class DerivedObjects {
     /** ECDH computes the same secret in a derivation and a decapsulation, and a private key can gain either use. */
     private static Stream<Attributes> templates(Mechanism mechanism, Attributes source) {
         return mechanism.does(Operation.DECAPSULATE)
-                ? Stream.of(AttributeType.DERIVE_TEMPLATE, AttributeType.DECAPSULATE_TEMPLATE).map(source::template)
+                ? Stream.of(AttributeType.DERIVE_TEMPLATE, AttributeType.DECAPSULATE_TEMPLATE)
+                        .map(source::template)
                 : Stream.of(source.template(AttributeType.DERIVE_TEMPLATE));
     }
 
@@ -61,7 +62,8 @@ final class DerivedObjects {
         Optional<Long> bytes = derived.number(AttributeType.VALUE_LEN);
         return mechanism.algorithm().containsBaseKey()
                 || canBeFoundOut(derived)
-                || (bytes.orElse(0L) % LENGTH_STEP_BYTES != 0 && !bytes.equals(imposed.number(AttributeType.VALUE_LEN)));
+                || (bytes.orElse(0L) % LENGTH_STEP_BYTES != 0
+                        && !bytes.equals(imposed.number(AttributeType.VALUE_LEN)));
     }
 
     /** Short keys are the beginning of longer ones, so an attacker could derive and guess one more byte at a time. */

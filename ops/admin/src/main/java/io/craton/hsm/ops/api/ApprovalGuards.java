@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api;
 
-import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_FINISH;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_GRANT;
@@ -14,6 +13,7 @@ import static io.craton.hsm.core.admin.AdminOperation.BACKUP_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.BACKUP_EXPIRE;
 import static io.craton.hsm.core.admin.AdminOperation.BACKUP_SCHEDULE_SET;
 import static io.craton.hsm.core.admin.AdminOperation.BREAK_GLASS_ROTATE;
+import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_FINISH;
 import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_PROTECT;
 import static io.craton.hsm.core.admin.AdminOperation.GROUP_TRANSFER_LEADERSHIP;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ACTIVATE;

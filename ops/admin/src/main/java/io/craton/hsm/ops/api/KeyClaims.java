@@ -146,7 +146,7 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
                 .put("copyable", attributes.flag(AttributeType.COPYABLE))
                 .put("alwaysAuthenticate", attributes.flag(AttributeType.ALWAYS_AUTHENTICATE))
                 .put("wrapWithTrusted", attributes.flag(AttributeType.WRAP_WITH_TRUSTED));
-        }
+    }
 
     private static void uses(ObjectNode about, Attributes attributes) {
         ArrayNode usages = about.putArray("usages");

@@ -111,9 +111,14 @@ final class KeyStateResource {
             return new RouteResult.Refused<>(Problem.of(
                     Fault.NO_MAJORITY, "This node does not know the cluster time. Check the clocks of the nodes."));
         }
-        UnknownOutcome.checkBy(call, later -> RouteResult.of(
-                target.admin().keyStates().status(target.slot(), target.key(), later.deadlineNanos()),
-                now -> now.record().last().filter(last -> last.to() == to).isPresent()));
+        UnknownOutcome.checkBy(
+                call,
+                later -> RouteResult.of(
+                        target.admin().keyStates().status(target.slot(), target.key(), later.deadlineNanos()),
+                        now -> now.record()
+                                .last()
+                                .filter(last -> last.to() == to)
+                                .isPresent()));
         KeyUser operator = new KeyUser(call.caller().id().toString(), true);
         StateChange change = new StateChange(to, call.request().reason(), new UserAndTime(operator, time.millis()));
         return explained(

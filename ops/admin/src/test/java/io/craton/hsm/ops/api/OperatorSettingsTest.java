@@ -285,7 +285,8 @@ class OperatorSettingsTest {
         assertThat(needed("key.import", AdminOperation.MIGRATION_START, any)).isEqualTo(2);
         assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
         assertThat(needed("key.suspend", AdminOperation.KEY_LIMIT_SET, any)).isEqualTo(2);
-        assertThat(needed("backup.expire", AdminOperation.CLUSTER_KEY_FINISH, any)).isEqualTo(2);
+        assertThat(needed("backup.expire", AdminOperation.CLUSTER_KEY_FINISH, any))
+                .isEqualTo(2);
         assertThat(List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_DESTROY))
                 .allMatch(operation -> needed("object.destroy", operation, any) == 2);
         assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any))

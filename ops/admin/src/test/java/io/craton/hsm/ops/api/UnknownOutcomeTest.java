@@ -95,7 +95,8 @@ class UnknownOutcomeTest {
                             new KeyStateResource.StateRequest("test"),
                             System.nanoTime() + PATIENCE.toNanos())));
 
-            await().atMost(PATIENCE).until(() -> unknown.check().orElseThrow().isMade().orElse(false));
+            await().atMost(PATIENCE)
+                    .until(() -> unknown.check().orElseThrow().isMade().orElse(false));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
@@ -24,6 +23,7 @@ import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.auth.certificate.UsedCertificates;
+import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -258,8 +258,13 @@ final class ServingParts implements AutoCloseable {
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,
                     Clock.systemUTC()));
-            new PendingRevocations(admin, applications, foundation.operatorSettings(), new OperatorRegister(operators, Clock.systemUTC()), audit.operators())
-.repeatAll(DisasterRecovery.raftDirectory(configuration));
+            new PendingRevocations(
+                            admin,
+                            applications,
+                            foundation.operatorSettings(),
+                            new OperatorRegister(operators, Clock.systemUTC()),
+                            audit.operators())
+                    .repeatAll(DisasterRecovery.raftDirectory(configuration));
             ServingParts parts = new ServingParts(
                     crypto,
                     system,

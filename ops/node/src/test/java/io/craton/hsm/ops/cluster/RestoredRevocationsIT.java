@@ -47,7 +47,9 @@ class RestoredRevocationsIT {
             assertThat(admin.done("key show leaked" + token)).containsIgnoringCase("compromised");
             assertThat(admin.done("key show destroyed" + token)).containsIgnoringCase("suspended");
             assertThat(admin.done("application show stolen")).containsIgnoringCase("revoked");
-            assertThat(admin.json("application show renewed").path("credentials").toString())
+            assertThat(admin.json("application show renewed")
+                            .path("credentials")
+                            .toString())
                     .contains("certificate:")
                     .doesNotContain("cn:");
             assertThat(admin.run("operator test local").toString()).contains("disabled");

@@ -146,7 +146,8 @@ class NodeProcessTest {
                 .isInstanceOfSatisfying(
                         NodeStartException.class, e -> assertThat(e.isRemoval()).isFalse());
 
-        Path loginSecret = Files.write(Files.createDirectory(data.resolve("logins")).resolve("secret"), new byte[32]);
+        Path loginSecret =
+                Files.write(Files.createDirectory(data.resolve("logins")).resolve("secret"), new byte[32]);
         new RemovalMarker(data).create();
 
         assertThat(loginSecret).doesNotExist();

@@ -1,8 +1,5 @@
 package io.craton.hsm.ops.node.restore;
 
-import io.craton.hsm.auth.signin.OperatorRegister;
-import io.craton.hsm.core.application.Credential;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -11,9 +8,12 @@ import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
@@ -48,7 +48,11 @@ import org.slf4j.LoggerFactory;
  * the file is deleted after the last one.
  */
 public record PendingRevocations(
-        AdminService admin, ApplicationService applications, OperatorSettingsService operators, OperatorRegister signIns, OperatorTrail trail) {
+        AdminService admin,
+        ApplicationService applications,
+        OperatorSettingsService operators,
+        OperatorRegister signIns,
+        OperatorTrail trail) {
     private static final Logger LOG = LoggerFactory.getLogger(PendingRevocations.class);
     private static final String FILE = "revocations";
     private static final OperatorId AUTHOR = new OperatorId("node", "restore");
@@ -83,7 +87,8 @@ public record PendingRevocations(
                 .forEachOrdered(record -> {
                     Revocation.madeBy(record).forEach(revocation -> pending.put(revocation, record.time()));
                     if (record.succeeded()) {
-                        Revocation.liftedBy(record, record.time().isBefore(backup)).forEach(pending::remove);
+                        Revocation.liftedBy(record, record.time().isBefore(backup))
+                                .forEach(pending::remove);
                     }
                 });
         return pending;
@@ -168,8 +173,13 @@ public record PendingRevocations(
     /** An application needs a credential, and its successor is lost. It gets a digest that no certificate has. */
     private void remove(Revocation.OfCredential it) throws UnavailableException {
         List<Credential> removed = List.of(it.credential());
-        boolean isLast = applications.read().find(it.application()).filter(found -> found.credentials().equals(removed)).isPresent();
-        Credential unusable = new Credential.Enrolled(Sha256.hex(it.application().getBytes(StandardCharsets.UTF_8)));
+        boolean isLast = applications
+                .read()
+                .find(it.application())
+                .filter(found -> found.credentials().equals(removed))
+                .isPresent();
+        Credential unusable =
+                new Credential.Enrolled(Sha256.hex(it.application().getBytes(StandardCharsets.UTF_8)));
         change(new ApplicationCommand.Change(
                 it.application(), ApplicationCommand.Settings.of(isLast ? List.of(unusable) : List.of(), removed)));
     }

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.node.restore;
 
-import io.craton.hsm.core.application.Credential;
-import io.craton.hsm.auth.OperatorId;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.ops.audit.format.AuditRecord;
@@ -115,7 +115,8 @@ sealed interface Revocation {
         String list = details.path(detail).asText().replaceAll("^\\[|]$", "");
         try {
             return Stream.of(list.split(", (?=[a-z]+:|any-)"))
-                    .<Revocation>map(text -> new OfCredential(details.path("name").asText(), Credential.parse(text)))
+                    .<Revocation>map(
+                            text -> new OfCredential(details.path("name").asText(), Credential.parse(text)))
                     .toList();
         } catch (IllegalArgumentException e) {
             // The list is empty or absent.
@@ -124,7 +125,9 @@ sealed interface Revocation {
     }
 
     private static List<Revocation> signIns(JsonNode details, boolean withSecondFactor) {
-        return OperatorId.of(details.path("provider").asText(), details.path("name").asText()).stream()
+        return OperatorId.of(
+                        details.path("provider").asText(), details.path("name").asText())
+                .stream()
                 .<Revocation>map(operator -> new OfSignIns(operator, withSecondFactor))
                 .toList();
     }

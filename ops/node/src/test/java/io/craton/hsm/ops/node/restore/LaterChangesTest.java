@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.node.restore;
 
-import io.craton.hsm.core.application.Credential;
-import io.craton.hsm.auth.OperatorId;
 import static io.craton.hsm.core.audit.Act.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
