@@ -26,7 +26,10 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's audit log. A single thread links queued records into the hash chain and writes them in batches, with one
  * sync per batch. After a failed write, new records are rejected and the write is retried every second until it
- * succeeds. Thread-safe.
+ * succeeds.
+ *
+ * <p>At the {@link DiskReserve}, only the node's own records are accepted. They are few, and the node needs them to start
+ * and to delete old segments. Thread-safe.
  */
 public final class AuditLog implements AuditTrail, AutoCloseable {
     /** The maximum delay before an asynchronous record is written. */
@@ -53,6 +56,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
 
     private final ArrayBlockingQueue<Waiting> queue = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Files files;
+    private final DiskReserve reserve;
     private final Duration diskTimeout;
     private final Thread writer;
 
@@ -60,6 +64,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     private volatile ChainHead head;
 
     private volatile boolean writable = true;
+    private volatile boolean hasRoom = true;
     private volatile boolean closing;
 
     /** Set when the writer no longer takes records from the queue. */
@@ -89,11 +94,12 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         Segment begin(long first) throws IOException;
     }
 
-    private AuditLog(ChainHead head, @Nullable Segment segment, Files files, Duration diskTimeout) {
+    private AuditLog(ChainHead head, @Nullable Segment segment, Files files, DiskReserve reserve, Duration diskTimeout) {
         this.head = head;
         this.unanchored = Batch.after(head);
         this.segment = segment;
         this.files = files;
+        this.reserve = reserve;
         this.diskTimeout = diskTimeout;
         this.writer = Thread.ofPlatform().name("craton-audit").unstarted(this::run);
     }
@@ -109,7 +115,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             SegmentFiles files = new SegmentFiles(directory);
             SegmentFiles.End end = files.end(node);
             Segment last = end.file().isPresent() ? files.reopen(end.file().get(), end.length()) : null;
-            AuditLog log = start(end.head(), last, files::begin, DISK_TIMEOUT);
+            AuditLog log = start(end.head(), last, files::begin, DiskReserve.of(directory), DISK_TIMEOUT);
             if (end.cutBytes() > 0) {
                 LOG.warn("truncated {} bytes of an incomplete write from the audit log", end.cutBytes());
                 log.writeSoon(new AuditEntry(
@@ -125,8 +131,9 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         }
     }
 
-    static AuditLog start(ChainHead head, @Nullable Segment segment, Files files, Duration diskTimeout) {
-        AuditLog log = new AuditLog(head, segment, files, diskTimeout);
+    static AuditLog start(ChainHead head, @Nullable Segment segment, Files files, DiskReserve reserve, Duration diskTimeout) {
+        AuditLog log = new AuditLog(head, segment, files, reserve, diskTimeout);
+        log.checkRoom();
         log.writer.start();
         return log;
     }
@@ -155,6 +162,10 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
 
     @Override
     public boolean isWritable() {
+        return hasRoom && isWorking();
+    }
+
+    private boolean isWorking() {
         long since = writingSinceNanos;
         return writable && !closing && (since == 0 || System.nanoTime() - since < diskTimeout.toNanos());
     }
@@ -205,7 +216,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     }
 
     private boolean put(Waiting waiting) {
-        if (!isWritable()) {
+        if (!(waiting.entry().actor() == Actor.Itself.NODE ? isWorking() : isWritable())) {
             return false;
         }
         if (queue.offer(waiting)) {
@@ -230,6 +241,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             while (!closing) {
                 awaitRecords();
                 writeWaiting();
+                checkRoom();
             }
             ended = true;
             // Write the records that were queued before producers saw the flag.
@@ -240,6 +252,16 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             ended = true;
             writable = false;
             refuseWaiting();
+        }
+    }
+
+    private void checkRoom() {
+        boolean hadRoom = hasRoom;
+        hasRoom = reserve.hasRoom();
+        if (hadRoom && !hasRoom) {
+            LOG.error("ALARM: this node rejects all audited operations, because {}", DiskReserve.REACHED);
+        } else if (hasRoom && !hadRoom) {
+            LOG.warn("the audit log has enough disk space again");
         }
     }
 
@@ -261,7 +283,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     private void awaitRecords() {
         idle = true;
         if (queue.isEmpty() && !closing) {
-            LockSupport.parkNanos(IDLE.toNanos());
+            LockSupport.parkNanos((hasRoom ? IDLE : RETRY_DELAY).toNanos());
         }
         idle = false;
         if (!urgent && !closing) {
@@ -293,6 +315,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             }
             LOG.warn("the audit log is writable again; no records were lost");
         }
+        reserve.wrote(lines.length);
         advance(heads);
         writable = true;
         answer(batch, true);

@@ -54,7 +54,11 @@ public final class Retention {
     private final Clock clock;
     private final RetentionPolicy policy;
     private final LongSupplier freeBytes;
-    private final long limitBytes;
+    private final long diskBytes;
+
+    /** Never falls, so that filling the disk does not erase the log. */
+    private long limitBytes;
+
 
     private boolean compressionFails;
     private volatile Optional<String> warning = Optional.empty();
@@ -72,8 +76,8 @@ public final class Retention {
         this.policy = policy;
         this.freeBytes = freeBytes;
         long used = usedBytes();
-        this.limitBytes =
-                policy.limitBytes(used, used + spareBytes(), directory.toFile().getTotalSpace());
+        this.diskBytes = directory.toFile().getTotalSpace();
+        this.limitBytes = policy.limitBytes(used, used + spareBytes(), diskBytes);
     }
 
     /** Compresses and deletes files, and updates the {@link #warning}. */
@@ -81,6 +85,8 @@ public final class Retention {
         compress();
         Deque<Closed> closed = oldestFirst();
         long used = usedBytes();
+        // A node that started on a nearly full disk must not keep its low limit.
+        limitBytes = Math.max(limitBytes, policy.limitBytes(0, used + spareBytes(), diskBytes));
         while (used > limitBytes
                 && !closed.isEmpty()
                 && mayDelete(closed.getFirst(), progress)
@@ -166,7 +172,7 @@ public final class Retention {
 
     /** By how much the log can grow until it is no longer writable. */
     private long spareBytes() {
-        return Math.max(0, freeBytes.getAsLong() - FileSegment.RESERVED_BYTES);
+        return Math.max(0, freeBytes.getAsLong() - DiskReserve.BYTES);
     }
 
     private boolean mayDelete(Closed file, Progress progress) {
@@ -211,7 +217,7 @@ public final class Retention {
     private Optional<String> diskWarning(long usedBytes) {
         long spare = spareBytes();
         long room = usedBytes + spare;
-        boolean isLow = spare < Math.max(FileSegment.RESERVED_BYTES, room / WARNING_DIVISOR);
+        boolean isLow = spare < Math.max(DiskReserve.BYTES, room / WARNING_DIVISOR);
         return isLow && (limitBytes > room || usedBytes > limitBytes)
                 ? Optional.of(
                         "The log takes " + (usedBytes >> MEGABYTE_BITS) + " MiB. The node will stop serving after "

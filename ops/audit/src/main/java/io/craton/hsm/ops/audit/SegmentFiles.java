@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.audit;
 
+import io.craton.hsm.ops.files.CheckedFile;
+import java.io.InputStream;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.codec.CorruptRecordException;
@@ -199,13 +201,14 @@ final class SegmentFiles {
         return new AuditLogException("the audit log was changed: " + file + ", after byte " + after + ": " + why);
     }
 
-    private static End end(Path file, String node) throws IOException, AuditLogException {
+    private End end(Path file, String node) throws IOException, AuditLogException {
         ChainHead head = ChainHead.before(node);
         long whole = 0;
         try (Lines lines = Lines.of(file)) {
             Optional<byte[]> line = lines.next();
             while (line.isPresent()) {
                 if (isUnwritten(line.get())) {
+                    keepFrom(file, whole);
                     return new End(head, Optional.of(file), whole, Files.size(file) - whole);
                 }
                 head = whole == 0 ? start(file, node, line.get()) : head.after(line.get());
@@ -215,6 +218,18 @@ final class SegmentFiles {
             return new End(head, Optional.of(file), whole, lines.restBytes());
         } catch (CorruptRecordException e) {
             throw changed(file, whole, e.getMessage());
+        }
+    }
+
+    /** A failing disk returns zeros too, so what is about to be cut off may contain acknowledged records. */
+    private void keepFrom(Path file, long offset) throws IOException {
+        if (Files.size(file) - offset > MAX_CUT_BYTES) {
+            return;
+        }
+        String name = directory.getFileName() + "-" + first(file) + "-" + offset + CheckedFile.DAMAGED_SUFFIX;
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(offset);
+            PrivateFile.replace(directory.resolveSibling(name), in::transferTo);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.audit;
 
+import java.io.EOFException;
+import java.util.zip.ZipException;
 import io.craton.hsm.core.audit.Anchor;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.Checkpoint;
@@ -32,6 +34,7 @@ final class TreeCopy implements AutoCloseable {
 
     private final SegmentFiles files;
     private final Path note;
+    private final DiskReserve reserve;
     private CompactRange range = CompactRange.EMPTY;
     private long begin;
     private volatile @Nullable Segment segment;
@@ -39,15 +42,16 @@ final class TreeCopy implements AutoCloseable {
     /** Whether a failed write may have left partial data. */
     private boolean torn;
 
-    private TreeCopy(SegmentFiles files, Path note) {
+    private TreeCopy(SegmentFiles files, Path note, DiskReserve reserve) {
         this.files = files;
         this.note = note;
+        this.reserve = reserve;
     }
 
     /** Opens the copy in {@code directory}. A damaged file is set aside, and the copy continues from the one before. */
     static TreeCopy open(Path directory) throws IOException {
         SegmentFiles files = SegmentFiles.ofTree(directory);
-        TreeCopy copy = new TreeCopy(files, directory.resolve(AuditFiles.CHECKPOINT));
+        TreeCopy copy = new TreeCopy(files, directory.resolve(AuditFiles.CHECKPOINT), DiskReserve.of(directory));
         for (Path file : files.list().reversed()) {
             try {
                 if (copy.read(file)) {
@@ -67,7 +71,7 @@ final class TreeCopy implements AutoCloseable {
     /**
      * Loads a file and truncates a partial last line, which is later rewritten from the cluster's state.
      *
-     * @return whether the file has any complete line
+     * @return whether the copy continues after this file
      */
     private boolean read(Path file) throws IOException, AuditLogException {
         long whole = 0;
@@ -80,10 +84,14 @@ final class TreeCopy implements AutoCloseable {
                 }
                 whole = lines.wholeBytes();
             }
-        } catch (CorruptRecordException e) {
+        } catch (CorruptRecordException | ZipException | EOFException e) {
             throw new AuditLogException(
                     "the copy of the audit tree was changed: " + file + ", after byte " + whole + ": " + e.getMessage(),
                     e);
+        }
+        if (SegmentFiles.isCompressed(file)) {
+            // The files after it are gone. It cannot be appended to, and without anchors its successor has its name.
+            return range.size() > begin;
         }
         if (whole > 0) {
             segment = files.reopen(file, whole);
@@ -167,6 +175,9 @@ final class TreeCopy implements AutoCloseable {
         if (open == null) {
             throw new IOException("no file of the audit tree is open");
         }
+        if (!reserve.hasRoom()) {
+            throw new IOException("the copy of the audit tree cannot be written, because " + DiskReserve.REACHED);
+        }
         if (torn) {
             open.truncate(open.length());
         }
@@ -177,6 +188,7 @@ final class TreeCopy implements AutoCloseable {
         }
         bytes.writeBytes(lines);
         open.append(ByteBuffer.wrap(bytes.toByteArray()));
+        reserve.wrote(bytes.size());
         torn = false;
     }
 

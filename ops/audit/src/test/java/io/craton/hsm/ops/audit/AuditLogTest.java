@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.audit;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -194,7 +195,7 @@ class AuditLogTest {
     @Test
     void refusesWhileTheDiskIsFullAndLosesNothing() throws Exception {
         FailingDisk disk = new FailingDisk(new SegmentFiles(directory()));
-        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, AuditLog.DISK_TIMEOUT)) {
+        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), AuditLog.DISK_TIMEOUT)) {
             assertThat(log.write(entry("One"))).isTrue();
             disk.room = 100;
             assertThat(log.write(entry("Two"))).isFalse();
@@ -213,7 +214,7 @@ class AuditLogTest {
     @Test
     void startsAgainAfterItEndedWithAFullDisk() throws Exception {
         FailingDisk disk = new FailingDisk(new SegmentFiles(directory()));
-        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, AuditLog.DISK_TIMEOUT)) {
+        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), AuditLog.DISK_TIMEOUT)) {
             assertThat(log.write(entry("One"))).isTrue();
             disk.room = 100;
             assertThat(log.write(entry("Two"))).isFalse();
@@ -227,7 +228,7 @@ class AuditLogTest {
     @Test
     void refusesWhileTheDiskDoesNotAnswer() throws Exception {
         FailingDisk disk = new FailingDisk(new SegmentFiles(directory()));
-        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, Duration.ofMillis(200))) {
+        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), Duration.ofMillis(200))) {
             assertThat(log.write(entry("One"))).isTrue();
             disk.answers = new CountDownLatch(1);
             assertThat(log.write(entry("Two"))).isFalse();
@@ -305,5 +306,40 @@ class AuditLogTest {
                 }
             };
         }
+    }
+
+    @Test
+    void acceptsOnlyTheNodesOwnRecordsUntilAFullDiskHasSpaceAgain() throws Exception {
+        AtomicLong free = new AtomicLong(DiskReserve.BYTES - 1);
+        AuditEntry ofOperator = new AuditEntry(Instant.EPOCH, new Actor.Person("alice", ""), Act.of("Status"), AuditEntry.SUCCESS, "");
+        SegmentFiles files = new SegmentFiles(directory());
+        try (AuditLog log = AuditLog.start(
+                ChainHead.before(NODE), null, files::begin, new DiskReserve(free::get), AuditLog.DISK_TIMEOUT)) {
+            assertThat(log.isWritable()).isFalse();
+            assertThat(log.write(ofOperator)).isFalse();
+            assertThat(log.write(entry("DeleteAuditRecords"))).isTrue();
+
+            free.incrementAndGet();
+            Awaitility.await().until(log::isWritable);
+
+            assertThat(log.write(ofOperator)).isTrue();
+        }
+        assertThat(records()).hasSize(2);
+    }
+
+    @Test
+    void keepsTheRecordsThatItCutsOffAfterZeros() throws Exception {
+        try (AuditLog log = open()) {
+            List.of("One", "Two", "Three").forEach(name -> log.write(entry(name)));
+        }
+        byte[] bytes = Files.readAllBytes(segments().getFirst());
+        int second = records().getFirst().length() + 1;
+        bytes[second + 1] = 0;
+        Files.write(segments().getFirst(), bytes);
+
+        open().close();
+
+        assertThat(temporary.resolve("audit-1-" + second + ".damaged"))
+                .hasBinaryContent(Arrays.copyOfRange(bytes, second, bytes.length));
     }
 }

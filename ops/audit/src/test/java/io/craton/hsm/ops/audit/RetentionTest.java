@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.audit;
 
+import java.io.RandomAccessFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.Act;
@@ -206,9 +207,24 @@ class RetentionTest {
         Retention retention = retention(1, WhenFull.STOP, false);
         assertThat(warning(retention, NO_COLLECTOR, 0)).isEmpty();
 
-        freeBytes = 2 * FileSegment.RESERVED_BYTES - 1;
+        freeBytes = 2 * DiskReserve.BYTES - 1;
 
         assertThat(warning(retention, NO_COLLECTOR, 0)).contains("stop serving after 255 MiB more");
+        assertThat(oldest()).isEqualTo(1);
+    }
+
+    @Test
+    void raisesTheAutomaticLimitWhenTheDiskGetsSpace() throws Exception {
+        try (RandomAccessFile newest = new RandomAccessFile(files.list().getLast().toFile(), "rw")) {
+            newest.setLength(RetentionPolicy.MIN_BYTES);
+            freeBytes = DiskReserve.BYTES;
+            Retention retention = retention(RetentionPolicy.AUTOMATIC, WhenFull.DELETE, false);
+
+            freeBytes = 100 * GIB;
+            newest.setLength(RetentionPolicy.MIN_BYTES + BYTES);
+            retention.apply(progress(100, NO_COLLECTOR, 0));
+        }
+
         assertThat(oldest()).isEqualTo(1);
     }
 }

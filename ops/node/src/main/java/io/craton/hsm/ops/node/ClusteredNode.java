@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.audit.DiskReserve;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -521,7 +522,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                         .findFirst())
                 .or(() -> audit.isWritable()
                         ? Optional.empty()
-                        : Optional.of("the audit log cannot be written; check the disk of " + disk.directory()));
+                        : Optional.of("the audit log cannot be written; check the disk of " + disk.directory() + ", which needs " + (DiskReserve.BYTES >> 20) + " MiB of free space"));
     }
 
     OpenKeyFile copyClusterKeys() {

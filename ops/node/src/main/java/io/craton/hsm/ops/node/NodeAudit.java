@@ -152,7 +152,7 @@ final class NodeAudit implements AutoCloseable {
                 Act.detail("configuration", FileDigest.sha256(configuration.file())),
                 Act.detail("key_uses", settings.keyUses()));
         if (!log.write(entry(act.with(marker.details()), AuditEntry.SUCCESS))) {
-            throw new NodeStartException(
+            throw NodeStartException.temporary(
                     "the audit log in " + directory + " cannot be written; see the node log for the cause");
         }
         marker.update(settings.keyUses());
