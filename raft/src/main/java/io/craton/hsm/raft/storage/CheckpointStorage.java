@@ -179,12 +179,17 @@ final class CheckpointStorage implements StateMachineStorage {
      * @throws DamagedException if a digest is missing or does not match
      */
     static void verify(Checkpoint checkpoint) throws IOException {
-        verify(checkpoint.directory(), _ -> {});
+        verify(checkpoint, _ -> {});
     }
 
     /** @param pace is told the size of each file that was read, and may block */
-    static void verify(Path checkpoint, LongConsumer pace) throws IOException {
-        for (Path entry : Disk.files(checkpoint)) {
+    static void verify(Checkpoint checkpoint, LongConsumer pace) throws IOException {
+        for (FileInfo file : checkpoint.info().getFiles()) {
+            if (Files.notExists(file.getPath())) {
+                throw new DamagedException("the snapshot file " + file.getPath() + " is missing");
+            }
+        }
+        for (Path entry : Disk.files(checkpoint.directory())) {
             String name = entry.getFileName().toString();
             if (!name.endsWith(MD5_SUFFIX)) {
                 if (!digest(entry).equals(storedDigest(entry))) {

@@ -161,8 +161,9 @@ public final class JournalStateMachine extends BaseStateMachine {
         VoteFiles.check(logDirectory());
         DatabaseFiles.verify(databaseDirectory, pace);
         Optional<CheckpointStorage.Checkpoint> latest = checkpoints.latest();
-        if (latest.isPresent()) {
-            CheckpointStorage.verify(latest.get().directory(), pace);
+        // While it is paused, Ratis replaces the snapshot with one from the leader.
+        if (latest.isPresent() && getLifeCycle().getCurrentState() != LifeCycle.State.PAUSED) {
+            CheckpointStorage.verify(latest.get(), pace);
         }
         long snapshot = checkpoints.latest().map(it -> it.info().getIndex()).orElse(RaftLog.INVALID_LOG_INDEX);
         var _ = new LogCheck(logDirectory(), disk).verify(snapshot, mark.index(), pace);

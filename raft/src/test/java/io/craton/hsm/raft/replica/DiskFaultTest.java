@@ -117,6 +117,20 @@ class DiskFaultTest {
     }
 
     @Test
+    void theScrubFindsASnapshotThatIsMissingAltogether() throws IOException {
+        cluster.takeSnapshots(G1);
+        RaftNode victim = cluster.follower(G1);
+        for (Path snapshot : Disk.entries(cluster.log(victim.name(), G1).resolve("sm"))) {
+            Disk.REAL.delete(snapshot);
+        }
+
+        victim.scrubber().pass();
+
+        assertThat(victim.storage().faults()).singleElement().asString().contains("is missing");
+        assertRebuilt(cluster.restartWhenAsked(victim.name()), "is missing");
+    }
+
+    @Test
     void aDistrustedReplicaStopsAtOnceAndIsRebuilt() {
         RaftNode leader = cluster.leader(G1);
 
