@@ -35,6 +35,9 @@ public final class SessionBuffer {
     private static final int NUMBER_BYTES = 64;
     private static final int CHANGE_BYTES = 1024;
 
+    /** The hash tables of a copy do not shrink. They keep this much for each entry that they had at their fullest. */
+    private static final int TABLE_BYTES = 48;
+
     private final Consumer<List<StoredObject>> whenChanged;
     private final ExecutedRequests executed;
     private final Deque<Change> changes = new ArrayDeque<>();
@@ -47,6 +50,11 @@ public final class SessionBuffer {
     private SessionSize size;
     private long committedChanges;
     private long bytes;
+
+    /** The size of the objects that were replaced or destroyed, and stay in memory until that is committed. */
+    private long replacedBytes;
+
+    private int mostEntries;
     private int openReceipts;
 
     /** The application's moves when this copy took the session over. An outdated request has fewer. */
@@ -65,6 +73,7 @@ public final class SessionBuffer {
             SessionState after,
             List<StoredObject> touched,
             int bytes,
+            long replacedBytes,
             long sequence,
             boolean hasReceipt) {
 
@@ -122,7 +131,9 @@ public final class SessionBuffer {
                 .plus(size.footprint())
                 .plus(Footprint.ofHeap((long) state.results().size() * RESULT_BYTES
                         + (long) executed.size() * NUMBER_BYTES
-                        + (long) changes.size() * CHANGE_BYTES));
+                        + (long) changes.size() * CHANGE_BYTES
+                        + (long) mostEntries * TABLE_BYTES
+                        + replacedBytes));
     }
 
     public CommittedVersion committedVersion() {
@@ -186,7 +197,7 @@ public final class SessionBuffer {
         return execute(command, caller, _ -> true);
     }
 
-    /** @param hasRoom whether the copy may grow to a footprint; asked only for new or enlarged objects */
+    /** @param hasRoom whether the copy may grow to a footprint; asked only for new or changed objects */
     public Answer execute(SessionCommand command, Caller caller, Predicate<Footprint> hasRoom) {
         if (state.isAheadOf(caller.moves())) {
             // Its change would void the receipts that the application is about to present.
@@ -211,9 +222,15 @@ public final class SessionBuffer {
         for (StoredObject object : SessionMachine.stored(event)) {
             next = next.replacing(state.object(object.handle()), Optional.of(object));
         }
-        return next.storedBytes() <= size.storedBytes()
-                || next.storedBytes() <= SessionLimits.MAX_BYTES
-                        && hasRoom.test(footprint().minus(size.footprint()).plus(next.footprint()));
+        boolean grows = next.storedBytes() > size.storedBytes();
+        // A caller that does not wait for its answers could otherwise queue thousands of versions of one object.
+        boolean queues = event instanceof SessionEvent.ObjectChanged && replacedBytes > 0;
+        if (!grows && !queues) {
+            return true;
+        }
+        Footprint wanted = footprint().minus(size.footprint()).plus(next.footprint());
+        return (!grows || next.storedBytes() <= SessionLimits.MAX_BYTES)
+                && hasRoom.test(wanted.plus(Footprint.ofHeap(replacedBy(event))));
     }
 
     private Answer accepted(SessionCommand command, List<SessionEvent> events, Outcome<Result> done, Caller caller) {
@@ -254,6 +271,8 @@ public final class SessionBuffer {
                 && numbersInUse(after) <= SessionLimits.MAX_OPEN_RECEIPTS
                 && after.objects().size() + changes.size() <= SessionLimits.MAX_OBJECTS
                 && eventBytes <= SessionLimits.MAX_RECEIPT_BYTES
+                // The memory of a large object is free when the application learns that it is destroyed.
+                && replacedBy(event) <= SessionLimits.MAX_RECEIPT_BYTES
                 && bytes + eventBytes <= SessionLimits.MAX_OPEN_BYTES;
     }
 
@@ -313,7 +332,7 @@ public final class SessionBuffer {
 
     private void append(ReceiptState receipts) {
         if (!state.receipts().equals(Optional.of(receipts))) {
-            append(new Change(Optional.empty(), state.with(receipts), List.of(), 0, 0, false));
+            append(new Change(Optional.empty(), state.with(receipts), List.of(), 0, 0, 0, false));
         }
     }
 
@@ -325,6 +344,7 @@ public final class SessionBuffer {
                 after,
                 SessionMachine.touched(state, event),
                 bytesOf(event),
+                replacedBy(event),
                 sequence,
                 hasReceipt);
         if (sequence > 0 && !(event instanceof SessionEvent.ObjectsCreated)) {
@@ -342,8 +362,18 @@ public final class SessionBuffer {
                         size.replacing(state.object(object), change.after().object(object)));
         state = change.after();
         bytes += change.bytes();
+        replacedBytes += change.replacedBytes();
+        mostEntries = Math.max(mostEntries, Math.max(state.objects().size(), altered.size()));
         openReceipts += change.hasReceipt() ? 1 : 0;
         whenChanged.accept(change.touched());
+    }
+
+    private long replacedBy(SessionEvent event) {
+        return SessionMachine.touched(state, event).stream()
+                .map(StoredObject::handle)
+                .distinct()
+                .mapToLong(object -> state.object(object).map(StoredObject::bytes).orElse(0))
+                .sum();
     }
 
     private static int bytesOf(SessionEvent event) {
@@ -388,6 +418,7 @@ public final class SessionBuffer {
         for (int i = 0; i < done.changes(); i++) {
             Change change = changes.remove();
             bytes -= change.bytes();
+            replacedBytes -= change.replacedBytes();
             openReceipts -= change.hasReceipt() ? 1 : 0;
             for (StoredObject object : change.touched()) {
                 altered.computeIfPresent(object.handle(), (_, latest) -> latest == change ? null : latest);

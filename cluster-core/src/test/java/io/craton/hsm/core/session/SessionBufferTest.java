@@ -1,5 +1,7 @@
 package io.craton.hsm.core.session;
 
+import io.craton.hsm.core.token.StoredObject;
+import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
@@ -278,5 +280,44 @@ final class SessionBufferTest {
         SessionBuffer fenced = buffer;
         crashAndTakeOver();
         assertThat(fenced.resume(journal)).isFalse();
+    }
+
+    @Test
+    void countsDestroyedObjectsUntilTheirDestructionIsCommitted() {
+        int bytes = SessionLimits.MAX_RECEIPT_BYTES - 1024;
+        startReceipts();
+        for (int i = 0; i < 10; i++) {
+            create(1, bytes);
+            assertThat(destroyNewest().needsCommit()).isFalse();
+        }
+        assertThat(buffer.footprint().heapBytes()).isGreaterThan(10L * bytes);
+
+        commit();
+
+        assertThat(buffer.footprint().heapBytes()).isLessThan(bytes);
+    }
+
+    @Test
+    void answersTheDestructionOfALargeObjectWhenItsMemoryIsFree() {
+        startReceipts();
+        create(1, SessionLimits.MAX_RECEIPT_BYTES + 1);
+        commit();
+
+        assertThat(destroyNewest().needsCommit()).isTrue();
+    }
+
+    @Test
+    void queuesFurtherVersionsOfAnObjectOnlyIfThereIsRoom() {
+        create(1, 1_000);
+        commit();
+        StoredObject object = buffer.state().objects().firstEntry().getValue();
+        Supplier<Outcome<Result>> change = () -> buffer.execute(
+                        new SessionCommand.ChangeObject(new SessionRequest(++sequence), object), WAITING, _ -> false)
+                .outcome();
+
+        assertThat(change.get().isDone()).isTrue();
+        assertThat(change.get()).isEqualTo(Outcome.refused(Fault.DEVICE_MEMORY));
+        commit();
+        assertThat(change.get().isDone()).isTrue();
     }
 }

@@ -52,7 +52,7 @@ final class EdgeSession implements SessionChanges.Owner {
     private final Map<Long, ActiveOperation> operations = new ConcurrentHashMap<>();
     private final CompletableFuture<EdgeSession> ready;
     private final CompletableFuture<EdgeSession> over = new CompletableFuture<>();
-    private final SessionIndex index = new SessionIndex(stored -> opened(stored).attributes());
+    private final SessionIndex index = new SessionIndex(() -> state().objects(), stored -> opened(stored).attributes());
     private volatile boolean isOwner;
     private volatile SessionState state;
     private volatile boolean open = true;
@@ -163,7 +163,7 @@ final class EdgeSession implements SessionChanges.Owner {
     /** The objects that match {@code wanted}, including private ones. */
     Map<ObjectHandle, EdgeObject> matching(Attributes wanted) {
         Map<ObjectHandle, EdgeObject> found = new HashMap<>();
-        for (ObjectHandle candidate : index.candidates(state.objects(), wanted)) {
+        for (ObjectHandle candidate : index.candidates(wanted)) {
             object(candidate)
                     .filter(object -> object.attributes().matches(wanted))
                     .ifPresent(object -> found.put(candidate, object));
@@ -202,7 +202,7 @@ final class EdgeSession implements SessionChanges.Owner {
             host.ownsObjects(this);
             isOwner = true;
         }
-        state = next;
+        index.change(touched, () -> state = next);
         for (StoredObject object : touched) {
             EdgeObject stale = objects.remove(object.handle());
             if (stale != null) {

@@ -1,76 +1,70 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.token.ObjectIndex;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.StoredObject;
-import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * The index of one session's objects. Only searches update it, so it adds nothing to the cost of creating and
- * destroying objects. Thread-safe.
+ * The index of one session's objects. Only searches add to it, so it adds little to the cost of creating and destroying
+ * objects. Thread-safe.
  */
 final class SessionIndex {
     /** A session with fewer objects is searched without an index. */
     static final int MIN_OBJECTS = 16;
 
-    /** @param stored the stored attributes from which {@code values} were read */
-    private record Indexed(Octets stored, Attributes values) {}
-
     private final Function<StoredObject, Attributes> read;
     private final ObjectIndex index = new ObjectIndex();
-    private final Map<ObjectHandle, Indexed> indexed = new HashMap<>();
+    private final Map<ObjectHandle, Attributes> indexed = new HashMap<>();
+    private final Supplier<Map<ObjectHandle, StoredObject>> objects;
+    private boolean isComplete;
 
-    /** The objects that the index describes. Weak, so that it keeps no destroyed keys in memory. */
-    private WeakReference<Map<ObjectHandle, StoredObject>> described = new WeakReference<>(Map.of());
-
-    SessionIndex(Function<StoredObject, Attributes> read) {
+    /** @param objects supplies the session's current objects */
+    SessionIndex(Supplier<Map<ObjectHandle, StoredObject>> objects, Function<StoredObject, Attributes> read) {
+        this.objects = objects;
         this.read = read;
     }
 
-    /** The handles among the immutable {@code objects} that can match {@code wanted}. */
-    Collection<ObjectHandle> candidates(Map<ObjectHandle, StoredObject> objects, Attributes wanted) {
-        if (objects.size() < MIN_OBJECTS || !ObjectIndex.helpsWith(wanted)) {
-            return objects.keySet();
+    /** The handles that can match {@code wanted}. */
+    synchronized Collection<ObjectHandle> candidates(Attributes wanted) {
+        Map<ObjectHandle, StoredObject> current = objects.get();
+        if (current.size() < MIN_OBJECTS || !ObjectIndex.helpsWith(wanted)) {
+            return current.keySet();
         }
-        synchronized (this) {
-            if (!described.refersTo(objects)) {
-                update(objects);
-            }
-            return List.copyOf(index.candidates(wanted));
+        if (!isComplete) {
+            current.values().stream()
+                    .filter(object -> !indexed.containsKey(object.handle()))
+                    .forEach(this::add);
+            isComplete = true;
         }
+        return List.copyOf(index.candidates(wanted));
     }
 
-    private void update(Map<ObjectHandle, StoredObject> objects) {
-        described.clear();
-        for (StoredObject object : objects.values()) {
-            Indexed known = indexed.get(object.handle());
-            if (known == null || !known.stored().equals(object.attributes())) {
-                Attributes values = ObjectIndex.indexedValues(read.apply(object));
-                remove(object.handle());
-                indexed.put(object.handle(), new Indexed(object.attributes(), values));
-                index.add(object.handle(), values);
-            }
-        }
-        if (indexed.size() > objects.size()) {
-            indexed.keySet().stream()
-                    .filter(handle -> !objects.containsKey(handle))
-                    .toList()
-                    .forEach(this::remove);
-        }
-        described = new WeakReference<>(objects);
+    private void add(StoredObject object) {
+        Attributes values = ObjectIndex.indexedValues(read.apply(object));
+        indexed.put(object.handle(), values);
+        index.add(object.handle(), values);
     }
 
-    private void remove(ObjectHandle handle) {
-        Indexed known = indexed.remove(handle);
-        if (known != null) {
-            index.remove(handle, known.values());
+    /**
+     * Drops the entries of objects at once, because their memory is no longer charged.
+     *
+     * @param change creates, changes or destroys them; no search runs meanwhile
+     */
+    synchronized void change(List<StoredObject> touched, Runnable change) {
+        change.run();
+        isComplete = false;
+        for (StoredObject object : touched) {
+            Attributes known = indexed.remove(object.handle());
+            if (known != null) {
+                index.remove(object.handle(), known);
+            }
         }
     }
 }
