@@ -1,5 +1,7 @@
 package io.craton.hsm.gateway;
 
+import java.nio.channels.ClosedByInterruptException;
+import java.time.Duration;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.StageClock;
@@ -251,9 +253,14 @@ final class Connection implements Runnable {
                 service.end(Objects.requireNonNull(application));
                 return false;
             }
-            encodeReply(header, request, isUsable, frames);
-            flush(sender);
-            service.counters().requests.increment();
+            Duration pause = encodeReply(header, request, isUsable, frames);
+            try {
+                flush(sender);
+                service.counters().requests.increment();
+            } finally {
+                // Also if the client has closed the connection to avoid the pause.
+                pause(pause);
+            }
             return true;
         } catch (MalformedFrameException e) {
             service.counters().framesMalformed.increment();
@@ -264,9 +271,25 @@ final class Connection implements Runnable {
         }
     }
 
-    /** Leaves only the encoded reply in memory, because the client may take long to read it. */
-    private void encodeReply(RequestHeader header, Request request, boolean isUsable, FrameReader frames)
+    private void pause(Duration time) throws ClosedByInterruptException {
+        if (time.isPositive()) {
+            progress.enter(Progress.Phase.IDLE);
+            try {
+                Thread.sleep(time);
+            } catch (InterruptedException e) {
+                throw new ClosedByInterruptException();
+            }
+        }
+    }
+
+    /**
+     * Leaves only the encoded reply in memory, because the client may take long to read it.
+     *
+     * @return the pause before the next request; see {@link AbandonedRequests}
+     */
+    private Duration encodeReply(RequestHeader header, Request request, boolean isUsable, FrameReader frames)
             throws IOException {
+        long startNanos = System.nanoTime();
         WireResult answer = isUsable ? service.forClient(answer(header, request)) : GatewayService.RETRY;
         log.answered(request, answer);
         encode(header, answer);
@@ -275,6 +298,14 @@ final class Connection implements Runnable {
             out = new WireWriter();
             encode(header, service.refused(admitted().quota(), Ckr.DEVICE_MEMORY, "request memory"));
         }
+        if (answer.code() != Ckr.DEVICE_ERROR) {
+            return Duration.ZERO;
+        }
+        long nowNanos = System.nanoTime();
+        Duration waited = Duration.ofNanos(nowNanos - startNanos);
+        return waited.toMillis() < header.deadlineMillis()
+                ? Duration.ZERO
+                : service.abandoned().pauseAfter(waited, nowNanos);
     }
 
     /**

@@ -175,7 +175,8 @@ final class Residencies implements EdgeSession.Host {
      * notified.
      */
     void ended(ApplicationId application) {
-        if (!residencies.containsKey(application)) {
+        // A client can repeat its goodbye without waiting for the tokens. They notice a dead node by themselves, too.
+        if (!residencies.containsKey(application) && !tokens.isBusy()) {
             tokens.slotsKnownHere().forEach(slot -> asking(application, slot));
         }
         happened(application, new Event.Left(true));

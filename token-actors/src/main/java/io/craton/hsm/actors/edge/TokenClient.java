@@ -44,6 +44,9 @@ public final class TokenClient {
     /** The timeout of one request. A caller with a later deadline retries, here or on another node. */
     private static final Duration ROUND = Duration.ofSeconds(30);
 
+    /** More than all connections of a node have under way, and a small part of what the router accepts. */
+    private static final int BUSY_REQUESTS = 1_024;
+
     private final Consensus consensus;
     private final ShardRouter<TokenMessage> router;
     private final TokenDirectory directory;
@@ -128,6 +131,11 @@ public final class TokenClient {
     /** Completes when the token has counted the report, now or earlier. */
     CompletionStage<TokenReply> report(SlotId slot, UsageReport report) {
         return askUntilAnswered(slot, replyTo -> new TokenMessage.Change(new TokenCommand.ReportUses(report), replyTo));
+    }
+
+    /** Whether optional requests should be left out, because they could displace others. */
+    boolean isBusy() {
+        return router.status().underWay() > BUSY_REQUESTS;
     }
 
     boolean isWithoutMajority(SlotId slot) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.actors.token;
 
+import java.util.function.Supplier;
+import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.FoundObjects;
 import io.craton.hsm.actors.shard.NotLeader;
@@ -29,6 +31,7 @@ final class ReadHandler {
     private final TokenAdministration administration;
     private final Revocations revocations;
     private final SearchLeases searches;
+    private final SearchPace pace = new SearchPace();
 
     ReadHandler(
             ActorContext<TokenMessage> context,
@@ -56,11 +59,11 @@ final class ReadHandler {
             case TokenMessage.FindObjects it ->
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),
-                        now -> it.replyTo().tell(reader.find(now, it)));
+                        now -> paced(it.application(), it.replyTo(), () -> reader.find(now, it)));
             case TokenMessage.FindGranted(TokenMessage.FindObjects it, List<String> grants) ->
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),
-                        now -> it.replyTo().tell(reader.findGranted(now, it, grants)));
+                        now -> paced(it.application(), it.replyTo(), () -> reader.findGranted(now, it, grants)));
             case TokenMessage.LeaseSearch it -> search(state, it);
             case TokenMessage.ReadSession it ->
                 whenGone(
@@ -126,10 +129,21 @@ final class ReadHandler {
     private void search(TokenState state, TokenMessage.LeaseSearch it) {
         Predicate<Revocation> shown = taken -> taken.isShownBySearch(it.application());
         if (it.needsLease() || !searches.mayGrant() || !state.hasSession(it.application(), it.session())) {
-            whenGone(shown, now -> it.replyTo().tell(searched(now, it, true)));
+            whenGone(shown, now -> paced(it.application(), it.replyTo(), () -> searched(now, it, true)));
         } else if (!revocations.defers(shown, () -> context.getSelf().tell(it))) {
-            it.replyTo().tell(searched(state, it, false));
+            paced(it.application(), it.replyTo(), () -> searched(state, it, false));
         }
+    }
+
+    private void paced(ApplicationId application, ActorRef<TokenReply> replyTo, Supplier<TokenReply> search) {
+        long startNanos = System.nanoTime();
+        if (!pace.admits(application.owner(), startNanos)) {
+            askAgain(replyTo);
+            return;
+        }
+        TokenReply reply = search.get();
+        pace.searched(application.owner(), startNanos, System.nanoTime());
+        replyTo.tell(reply);
     }
 
     private TokenReply searched(TokenState state, TokenMessage.LeaseSearch it, boolean isConfirmed) {
