@@ -56,6 +56,7 @@ public final class NodeProcess {
     public void run() throws NodeStartException {
         try (DataDirectory data = DataDirectory.open(configuration.node().dataDirectory());
                 StatusServer status = startStatus();
+                HeapWarning heap = new HeapWarning(LOG::warn);
                 ServiceNotifier notifier =
                         ServiceNotifier.start(Optional.ofNullable(System.getenv("NOTIFY_SOCKET")), this::report)) {
             try {
