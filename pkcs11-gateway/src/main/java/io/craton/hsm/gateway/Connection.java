@@ -1,7 +1,5 @@
 package io.craton.hsm.gateway;
 
-import java.nio.channels.ClosedByInterruptException;
-import java.time.Duration;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.RetryMark;
 import io.craton.hsm.actors.StageClock;
@@ -25,7 +23,9 @@ import io.craton.hsm.gateway.wire.WireWriter;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

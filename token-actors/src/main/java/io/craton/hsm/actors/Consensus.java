@@ -77,6 +77,12 @@ public interface Consensus {
     CompletionStage<Void> forget(String persistenceId);
 
     /**
+     * Deletes the events and snapshots that a saved snapshot supersedes, when no recovery can be reading them any more.
+     * Does not block, and does not repeat a failed attempt.
+     */
+    void compactLater(String persistenceId, long snapshotSequenceNr);
+
+    /**
      * Reads {@code persistenceId} from the local replica: the latest snapshot, if any, followed by the later events.
      * The result may be stale, because the leader is not consulted. Blocks on disk I/O.
      */

@@ -372,7 +372,8 @@ public final class SessionBuffer {
         return SessionMachine.touched(state, event).stream()
                 .map(StoredObject::handle)
                 .distinct()
-                .mapToLong(object -> state.object(object).map(StoredObject::bytes).orElse(0))
+                .mapToLong(
+                        object -> state.object(object).map(StoredObject::bytes).orElse(0))
                 .sum();
     }
 

@@ -1,7 +1,5 @@
 package io.craton.hsm.core.session;
 
-import io.craton.hsm.core.token.StoredObject;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
@@ -17,10 +15,12 @@ import io.craton.hsm.core.session.SessionBuffer.Caller;
 import io.craton.hsm.core.session.SessionBuffer.VersionedEvent;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.StoredObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class SessionBufferTest {

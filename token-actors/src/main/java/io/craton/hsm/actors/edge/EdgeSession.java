@@ -52,7 +52,8 @@ final class EdgeSession implements SessionChanges.Owner {
     private final Map<Long, ActiveOperation> operations = new ConcurrentHashMap<>();
     private final CompletableFuture<EdgeSession> ready;
     private final CompletableFuture<EdgeSession> over = new CompletableFuture<>();
-    private final SessionIndex index = new SessionIndex(() -> state().objects(), stored -> opened(stored).attributes());
+    private final SessionIndex index =
+            new SessionIndex(() -> state().objects(), stored -> opened(stored).attributes());
     private volatile boolean isOwner;
     private volatile SessionState state;
     private volatile boolean open = true;

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.session;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.session.SessionEvent;
+import io.craton.hsm.core.session.SessionJournalSize;
 import io.craton.hsm.core.session.SessionMachine;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.StoredObject;
@@ -19,6 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
+import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
@@ -56,6 +58,10 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
     private final SessionListener listener;
     private final ActorContext<SessionMessage> context;
     private final TimerScheduler<SessionMessage> timers;
+    private final SessionJournalSize size = new SessionJournalSize();
+
+    /** Whether the next snapshot replaces everything before it. */
+    private boolean isCompacting;
 
     /**
      * The actor of {@code handle} in {@code group}.
@@ -124,7 +130,10 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
 
     @Override
     public EventHandler<SessionState, SessionEvent> eventHandler() {
-        return SessionMachine::evolve;
+        return (state, event) -> {
+            size.applied(event);
+            return SessionMachine.evolve(state, event);
+        };
     }
 
     /** A session that was just opened has nothing to recover. */
@@ -148,16 +157,30 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
         return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 1).withDeleteEventsOnSnapshot();
     }
 
-    /** An extra snapshot serves to discard records sealed under a former cluster key. */
+    /** An extra snapshot serves to discard records sealed under a former cluster key, or large destroyed objects. */
     @Override
     public boolean shouldSnapshot(SessionState state, SessionEvent event, long sequenceNumber) {
-        return event instanceof SessionEvent.SealedAgain(List<StoredObject> objects) && objects.isEmpty();
+        boolean isOutdated = size.compactsTo(state);
+        isCompacting |= isOutdated;
+        return isOutdated || event instanceof SessionEvent.SealedAgain(List<StoredObject> objects) && objects.isEmpty();
+    }
+
+    private void saved(long sequenceNr) {
+        if (isCompacting) {
+            isCompacting = false;
+            consensus.compactLater(persistenceId().id(), sequenceNr);
+        }
     }
 
     @Override
     public SignalHandler<SessionState> signalHandler() {
         return newSignalHandlerBuilder()
-                .onSignal(RecoveryCompleted.instance(), listener::recovered)
+                .onSignal(RecoveryCompleted.instance(), state -> {
+                    size.recovered(state);
+                    listener.recovered(state);
+                })
+                .onSignal(
+                        SnapshotCompleted.class, (_, it) -> saved(it.metadata().sequenceNr()))
                 .onSignal(
                         RecoveryFailed.class,
                         (_, it) -> context.getLog()

@@ -1,10 +1,9 @@
 package io.craton.hsm.actors.token;
 
-import java.util.function.Supplier;
-import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.FoundObjects;
 import io.craton.hsm.actors.shard.NotLeader;
+import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 

@@ -24,6 +24,9 @@ final class SnapshotPace {
     private long reportedEntries;
     private long writtenBytes;
 
+    /** The objects in the events and snapshots since the last compaction. */
+    private long journalBytes;
+
     /** Call for every event, also during recovery. */
     void applied(TokenEvent event) {
         writtenBytes += MemoryAdmission.writtenBytes(event);
@@ -46,9 +49,17 @@ final class SnapshotPace {
                 || writtenBytes >= Math.max(WRITTEN_BYTES, chargedBytes / 4)
                 || reportedEntries >= Math.max(REPORTED_ENTRIES, size);
         if (isDue) {
+            journalBytes += writtenBytes + chargedBytes / 2;
             reportedEntries = 0;
             writtenBytes = 0;
         }
+        return isDue;
+    }
+
+    /** Call when a snapshot was saved. Returns whether the records before it are too large to wait for the retention. */
+    boolean compacts() {
+        boolean isDue = journalBytes >= WRITTEN_BYTES;
+        journalBytes = isDue ? 0 : journalBytes;
         return isDue;
     }
 }

@@ -40,6 +40,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
@@ -205,6 +206,14 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     public SignalHandler<TokenState> signalHandler() {
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
+                .onSignal(SnapshotCompleted.class, (_, it) -> {
+                    if (snapshots.compacts()) {
+                        environment
+                                .consensus()
+                                .compactLater(
+                                        persistenceId().id(), it.metadata().sequenceNr());
+                    }
+                })
                 .onSignal(PostStop.instance(), _ -> {
                     pins.close();
                     searches.close();

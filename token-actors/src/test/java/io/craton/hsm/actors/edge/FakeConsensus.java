@@ -256,6 +256,9 @@ public final class FakeConsensus {
         }
 
         @Override
+        public void compactLater(String persistenceId, long snapshotSequenceNr) {}
+
+        @Override
         public void beginsUnwritten(String persistenceId) {}
 
         @Override

@@ -133,6 +133,9 @@ final class MovingConsensus {
         }
 
         @Override
+        public void compactLater(String persistenceId, long snapshotSequenceNr) {}
+
+        @Override
         public void beginsUnwritten(String persistenceId) {}
 
         @Override

@@ -153,6 +153,9 @@ class EndedSessionsTest {
         }
 
         @Override
+        public void compactLater(String persistenceId, long snapshotSequenceNr) {}
+
+        @Override
         public void beginsUnwritten(String persistenceId) {}
 
         @Override

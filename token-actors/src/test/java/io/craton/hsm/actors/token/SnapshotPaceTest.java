@@ -31,7 +31,7 @@ final class SnapshotPaceTest {
     }
 
     @Test
-    void asksForASnapshotBeforeLargeEventsMakeTheReplayLong() {
+    void replacesLargeEventsWithASnapshotBeforeTheyMakeTheJournalLarge() {
         int events = 16;
         Octets content = Octets.wrap(new byte[(int) SnapshotPace.WRITTEN_BYTES / events]);
         TokenEvent large = new TokenEvent.KeyRotated(
@@ -43,6 +43,7 @@ final class SnapshotPaceTest {
             pace.applied(large);
             assertThat(pace.isDue(TokenState.blank(new SlotId(0)), large, number, 0))
                     .isEqualTo(number % events == 0);
+            assertThat(pace.compacts()).isEqualTo(number % events == 0);
         }
     }
 

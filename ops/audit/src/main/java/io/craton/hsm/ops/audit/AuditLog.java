@@ -94,7 +94,8 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         Segment begin(long first) throws IOException;
     }
 
-    private AuditLog(ChainHead head, @Nullable Segment segment, Files files, DiskReserve reserve, Duration diskTimeout) {
+    private AuditLog(
+            ChainHead head, @Nullable Segment segment, Files files, DiskReserve reserve, Duration diskTimeout) {
         this.head = head;
         this.unanchored = Batch.after(head);
         this.segment = segment;
@@ -131,7 +132,8 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         }
     }
 
-    static AuditLog start(ChainHead head, @Nullable Segment segment, Files files, DiskReserve reserve, Duration diskTimeout) {
+    static AuditLog start(
+            ChainHead head, @Nullable Segment segment, Files files, DiskReserve reserve, Duration diskTimeout) {
         AuditLog log = new AuditLog(head, segment, files, reserve, diskTimeout);
         log.checkRoom();
         log.writer.start();

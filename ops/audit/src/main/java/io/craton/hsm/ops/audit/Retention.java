@@ -59,7 +59,6 @@ public final class Retention {
     /** Never falls, so that filling the disk does not erase the log. */
     private long limitBytes;
 
-
     private boolean compressionFails;
     private volatile Optional<String> warning = Optional.empty();
 

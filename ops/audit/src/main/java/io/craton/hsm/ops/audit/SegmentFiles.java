@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.audit;
 
-import io.craton.hsm.ops.files.CheckedFile;
-import java.io.InputStream;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;

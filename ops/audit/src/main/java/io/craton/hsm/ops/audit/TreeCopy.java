@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.audit;
 
-import java.io.EOFException;
-import java.util.zip.ZipException;
 import io.craton.hsm.core.audit.Anchor;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.Checkpoint;
@@ -10,6 +8,7 @@ import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

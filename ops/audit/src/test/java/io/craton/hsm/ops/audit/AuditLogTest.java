@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.audit;
 
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -195,7 +195,8 @@ class AuditLogTest {
     @Test
     void refusesWhileTheDiskIsFullAndLosesNothing() throws Exception {
         FailingDisk disk = new FailingDisk(new SegmentFiles(directory()));
-        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), AuditLog.DISK_TIMEOUT)) {
+        try (AuditLog log =
+                AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), AuditLog.DISK_TIMEOUT)) {
             assertThat(log.write(entry("One"))).isTrue();
             disk.room = 100;
             assertThat(log.write(entry("Two"))).isFalse();
@@ -214,7 +215,8 @@ class AuditLogTest {
     @Test
     void startsAgainAfterItEndedWithAFullDisk() throws Exception {
         FailingDisk disk = new FailingDisk(new SegmentFiles(directory()));
-        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), AuditLog.DISK_TIMEOUT)) {
+        try (AuditLog log =
+                AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), AuditLog.DISK_TIMEOUT)) {
             assertThat(log.write(entry("One"))).isTrue();
             disk.room = 100;
             assertThat(log.write(entry("Two"))).isFalse();
@@ -228,7 +230,8 @@ class AuditLogTest {
     @Test
     void refusesWhileTheDiskDoesNotAnswer() throws Exception {
         FailingDisk disk = new FailingDisk(new SegmentFiles(directory()));
-        try (AuditLog log = AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), Duration.ofMillis(200))) {
+        try (AuditLog log =
+                AuditLog.start(ChainHead.before(NODE), null, disk, DiskReserve.of(temporary), Duration.ofMillis(200))) {
             assertThat(log.write(entry("One"))).isTrue();
             disk.answers = new CountDownLatch(1);
             assertThat(log.write(entry("Two"))).isFalse();
@@ -311,7 +314,8 @@ class AuditLogTest {
     @Test
     void acceptsOnlyTheNodesOwnRecordsUntilAFullDiskHasSpaceAgain() throws Exception {
         AtomicLong free = new AtomicLong(DiskReserve.BYTES - 1);
-        AuditEntry ofOperator = new AuditEntry(Instant.EPOCH, new Actor.Person("alice", ""), Act.of("Status"), AuditEntry.SUCCESS, "");
+        AuditEntry ofOperator =
+                new AuditEntry(Instant.EPOCH, new Actor.Person("alice", ""), Act.of("Status"), AuditEntry.SUCCESS, "");
         SegmentFiles files = new SegmentFiles(directory());
         try (AuditLog log = AuditLog.start(
                 ChainHead.before(NODE), null, files::begin, new DiskReserve(free::get), AuditLog.DISK_TIMEOUT)) {

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.audit;
 
-import java.io.RandomAccessFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.ops.audit.RetentionPolicy.WhenFull;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -215,7 +215,8 @@ class RetentionTest {
 
     @Test
     void raisesTheAutomaticLimitWhenTheDiskGetsSpace() throws Exception {
-        try (RandomAccessFile newest = new RandomAccessFile(files.list().getLast().toFile(), "rw")) {
+        try (RandomAccessFile newest =
+                new RandomAccessFile(files.list().getLast().toFile(), "rw")) {
             newest.setLength(RetentionPolicy.MIN_BYTES);
             freeBytes = DiskReserve.BYTES;
             Retention retention = retention(RetentionPolicy.AUTOMATIC, WhenFull.DELETE, false);

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.audit.DiskReserve;
 import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
@@ -38,6 +37,7 @@ import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.audit.AuditLogService;
+import io.craton.hsm.ops.audit.DiskReserve;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.config.NodeConfiguration;
@@ -522,7 +522,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
                         .findFirst())
                 .or(() -> audit.isWritable()
                         ? Optional.empty()
-                        : Optional.of("the audit log cannot be written; check the disk of " + disk.directory() + ", which needs " + (DiskReserve.BYTES >> 20) + " MiB of free space"));
+                        : Optional.of("the audit log cannot be written; check the disk of " + disk.directory()
+                                + ", which needs " + (DiskReserve.BYTES >> 20) + " MiB of free space"));
     }
 
     OpenKeyFile copyClusterKeys() {

@@ -11,13 +11,19 @@ import io.craton.hsm.raft.replica.RaftNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Adapts the Raft groups to the {@link Consensus} interface of the actors. Token groups are numbered from 1.
  * Thread-safe.
  */
 final class RaftConsensus implements Consensus {
+    /** Pekko gives up a recovery that has received nothing for 30 seconds. */
+    private static final Executor AFTER_RECOVERIES = CompletableFuture.delayedExecutor(35, TimeUnit.SECONDS);
+
     private final RaftNode raft;
     private final JournalRouter journal;
     private final int tokenGroups;
@@ -103,6 +109,12 @@ final class RaftConsensus implements Consensus {
     @Override
     public CompletionStage<Void> forget(String persistenceId) {
         return journal.forget(persistenceId);
+    }
+
+    @Override
+    public void compactLater(String persistenceId, long snapshotSequenceNr) {
+        var _ = CompletableFuture.supplyAsync(
+                () -> journal.dropHidden(persistenceId, snapshotSequenceNr), AFTER_RECOVERIES);
     }
 
     @Override
