@@ -51,7 +51,6 @@ class CertificatesIT {
     @Test
     void certificatesAndTheirAuthorityAreReplacedUnderLoad() throws IOException {
         List<Long> processes = cluster.nodes().stream().map(cluster::pid).toList();
-        Path old = keepOldFiles();
         LoopClient signer = cluster.loop(cluster.preferring("n1"), "sign", "sign", LOOP_SECONDS);
         LoopClient generator = cluster.loop(cluster.preferring("n2"), "generate", "renewal", LOOP_SECONDS);
         List<String> before = fingerprints();
@@ -60,6 +59,8 @@ class CertificatesIT {
         awaitCertificates(it -> !before.contains(it.path("fingerprint").asText()));
         refusesAKeyThatDoesNotFit();
 
+        // Not earlier: the cluster revokes the key that a renewal replaces.
+        Path old = keepOldFiles();
         cluster.craton("ca", "add");
         awaitTrustOf(2);
         Files.copy(ca(), old.resolve("both.pem"));
