@@ -40,6 +40,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
@@ -61,6 +62,7 @@ public final class AttestationService {
     /** Longer than a failover takes. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
+    private static final Duration CHECKPOINT_POLL = Duration.ofMillis(200);
     private static final Duration SELF_SIGNED_LIFETIME = Duration.ofDays(3_653);
 
     /** The facts about this node and its cluster that every statement contains. */
@@ -260,17 +262,23 @@ public final class AttestationService {
         return claims.put("auditCheckpoint", checkpoint().text());
     }
 
-    /** The latest checkpoint, unless nodes are still signing it. */
+    /** Waits for the first signed checkpoint, which a new cluster has a few seconds after its start. */
     private Checkpoint.Signed checkpoint() throws AttestationException, UnavailableException {
-        AuditTree tree = audit.read(TIMEOUT);
-        Checkpoint.Signed best = tree.checkpoint().signatures().size()
-                        >= tree.signed().signatures().size()
-                ? tree.checkpoint()
-                : tree.signed();
-        if (best.signatures().isEmpty()) {
-            throw new AttestationException("the audit log has no signed checkpoint yet; try again in a few seconds");
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        Checkpoint.Signed best = mostSigned(audit.read(TIMEOUT));
+        while (best.signatures().isEmpty()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new AttestationException("the audit log has no signed checkpoint yet; try again in a few seconds");
+            }
+            LockSupport.parkNanos(CHECKPOINT_POLL.toNanos());
+            best = mostSigned(audit.read(TIMEOUT));
         }
         return best;
+    }
+
+    /** The latest checkpoint, unless nodes are still signing it. */
+    private static Checkpoint.Signed mostSigned(AuditTree tree) {
+        return tree.checkpoint().signatures().size() >= tree.signed().signatures().size() ? tree.checkpoint() : tree.signed();
     }
 
     private byte[] issue(Key key, X509Certificate certificate, Octets publicKey, String claims)
