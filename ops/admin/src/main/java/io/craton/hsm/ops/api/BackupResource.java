@@ -291,7 +291,8 @@ final class BackupResource {
                 switch (failure.getCause()) {
                     case null -> ProblemKind.CONFLICT;
                     case NoSuchFileException _ -> ProblemKind.NOT_FOUND;
-                    case Throwable _ -> ProblemKind.UNAVAILABLE;
+                    case UnavailableException _ -> ProblemKind.UNAVAILABLE;
+ case Throwable _ -> ProblemKind.STORAGE_FAILED;
                 },
                 Character.toUpperCase(message.charAt(0)) + message.substring(1) + ".");
     }

@@ -25,6 +25,7 @@ public enum ProblemKind {
     DEFECT(500, "Internal error"),
     UNAVAILABLE(503, "Service unavailable"),
     OUTCOME_UNKNOWN(503, "Outcome unknown"),
+    STORAGE_FAILED(503, "Storage failure"),
     SEALED(503, "The node is sealed"),
     FULL(507, "Limit reached");
 

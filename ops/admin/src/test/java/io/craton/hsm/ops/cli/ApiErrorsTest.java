@@ -22,7 +22,7 @@ class ApiErrorsTest {
             case MALFORMED_REQUEST, METHOD_NOT_ALLOWED, TOO_LARGE, WRONG_CONTENT_TYPE -> ExitCode.USAGE;
             case NOT_SIGNED_IN, CODE_NEEDED, CROSS_ORIGIN, NOT_ALLOWED, WRONG_PIN, WRONG_SECRET, PIN_LOCKED ->
                 ExitCode.DENIED;
-            case UNAVAILABLE, OUTCOME_UNKNOWN, SEALED -> ExitCode.UNAVAILABLE;
+            case UNAVAILABLE, OUTCOME_UNKNOWN, STORAGE_FAILED, SEALED -> ExitCode.UNAVAILABLE;
             case NOT_FOUND,
                     CONFLICT,
                     KEY_REUSED,
