@@ -3,7 +3,6 @@ package io.craton.hsm.ops.backup;
 import io.craton.hsm.ops.config.BackupSettings;
 import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -49,7 +48,7 @@ public sealed interface BackupStore permits DirectoryStore, S3Store {
 
     /** Copies a backup to a local file. Stops when half of the free space is used, because the size is not trusted. */
     default void copy(BackupName name, Path target) throws IOException {
-        long room = Files.getFileStore(target.toAbsolutePath().getParent()).getUsableSpace() / 2;
+        long room = target.toAbsolutePath().resolveSibling(".").toFile().getUsableSpace() / 2;
         PrivateFile.replace(target, out -> {
             int read = MAX_READ_BYTES;
             for (long offset = 0; read == MAX_READ_BYTES; offset += read) {

@@ -1,16 +1,13 @@
 package io.craton.hsm.ops.backup;
 
+import io.craton.hsm.ops.audit.DiskReserve;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The space that backups leave free on the disk of a node's data, so that no operator can stop the node with them. */
 final class DataDiskReserve {
-    /** With less free space, the audit log stops, and the use of keys with it. */
-    private static final long MIN_BYTES = 256L << 20;
-
-    /** The node's own files get a twentieth of the disk beyond the minimum, up to this total. */
+    /** The node's own files get a twentieth of the disk beyond the audit log's {@link DiskReserve}, up to this total. */
     private static final long MAX_BYTES = 1L << 30;
 
     private static final int DISK_DIVISOR = 20;
@@ -19,8 +16,8 @@ final class DataDiskReserve {
 
     /** @throws IOException with a message for operators, if this many more bytes would use the reserve */
     static void requireRoom(Path directory, long bytes) throws IOException {
-        FileStore disk = Files.getFileStore(directory);
-        long reserve = Math.min(MIN_BYTES + disk.getTotalSpace() / DISK_DIVISOR, MAX_BYTES);
+        File disk = directory.toFile();
+        long reserve = Math.min(DiskReserve.BYTES + disk.getTotalSpace() / DISK_DIVISOR, MAX_BYTES);
         if (disk.getTotalSpace() > 0 && disk.getUsableSpace() - bytes < reserve) {
             throw new IOException("the node needs " + (reserve >> 20) + " MiB of free space on the disk of " + directory
                     + "; delete old backups there, enlarge the volume, or keep backups on another disk");
