@@ -88,6 +88,8 @@ final class RestoreCommand extends ConfiguredCommand {
             print(configuration.node().name() + " is the only member of "
                     + configuration.cluster().name()
                     + ". Start it, then add the other nodes with empty data directories.");
+            print("If the alert audit-log-problem starts, run 'craton-admin audit renew "
+                    + configuration.node().name() + "'.");
         }
     }
 }

@@ -292,7 +292,7 @@ final class BackupResource {
                     case null -> ProblemKind.CONFLICT;
                     case NoSuchFileException _ -> ProblemKind.NOT_FOUND;
                     case UnavailableException _ -> ProblemKind.UNAVAILABLE;
- case Throwable _ -> ProblemKind.STORAGE_FAILED;
+                    case Throwable _ -> ProblemKind.STORAGE_FAILED;
                 },
                 Character.toUpperCase(message.charAt(0)) + message.substring(1) + ".");
     }

@@ -147,15 +147,18 @@ final class TokenResource {
     }
 
     private RouteResult<TokenWords> empty(int slot, ApiCall<?> call) {
-        RouteResult<TokenWords> refusal =
-                RouteResult.refused(ProblemKind.CONFLICT, "Slot " + slot + " does not exist or is not empty.");
+        RouteResult<TokenWords> taken = RouteResult.refused(
+                ProblemKind.CONFLICT, "Slot " + slot + " already has a token. Leave out the slot to use a free one.");
         return ServingNode.hsm(
                 node,
                 hsm -> slot < 0 || slot >= hsm.slots()
-                        ? refusal
+                        ? RouteResult.refused(
+                                ProblemKind.CONFLICT,
+                                "There is no slot " + slot + ". Slots are numbered from 0 to " + (hsm.slots() - 1)
+                                        + ".")
                         : slots.token(new SlotId(slot), call)
                                 .then(token ->
-                                        token.initialized() ? refusal : RouteResult.of(new TokenWords(slot, token))));
+                                        token.initialized() ? taken : RouteResult.of(new TokenWords(slot, token))));
     }
 
     private RouteResult<TokenWords> existing(ApiCall<?> call) {

@@ -268,7 +268,8 @@ public final class AttestationService {
         Checkpoint.Signed best = mostSigned(audit.read(TIMEOUT));
         while (best.signatures().isEmpty()) {
             if (System.nanoTime() - deadlineNanos > 0) {
-                throw new AttestationException("the audit log has no signed checkpoint yet; try again in a few seconds");
+                throw new AttestationException(
+                        "the audit log has no signed checkpoint yet; try again in a few seconds");
             }
             LockSupport.parkNanos(CHECKPOINT_POLL.toNanos());
             best = mostSigned(audit.read(TIMEOUT));
@@ -278,7 +279,10 @@ public final class AttestationService {
 
     /** The latest checkpoint, unless nodes are still signing it. */
     private static Checkpoint.Signed mostSigned(AuditTree tree) {
-        return tree.checkpoint().signatures().size() >= tree.signed().signatures().size() ? tree.checkpoint() : tree.signed();
+        return tree.checkpoint().signatures().size()
+                        >= tree.signed().signatures().size()
+                ? tree.checkpoint()
+                : tree.signed();
     }
 
     private byte[] issue(Key key, X509Certificate certificate, Octets publicKey, String claims)

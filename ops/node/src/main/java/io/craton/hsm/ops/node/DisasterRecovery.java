@@ -132,7 +132,8 @@ public final class DisasterRecovery {
                 ClusterKey key = keyFile.load(configuration)) {
             if (!Founding.hasNoData(raft)) {
                 throw new NodeStartException(
-                        raft + " already exists: a backup can only be restored on a node without data");
+                        raft
+                                + " already exists: a backup can only be restored on a node without data. If this node's data is no longer usable, rename that directory and keep it");
             }
             ClusterKeyCheck.check(
                     key, configuration.cluster().keyFile(), configuration.node().dataDirectory());
