@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
@@ -66,6 +68,10 @@ final class RatisServer implements AutoCloseable {
     private final AdaptiveTimeouts timeouts;
     private final Map<RaftGroupId, JournalStateMachine> machines = new ConcurrentHashMap<>();
     private final SortedMap<GroupId, GroupReplica> replicas = new ConcurrentSkipListMap<>();
+
+    /** Emptied by {@link #close}: native TLS contexts outlive the server, and would keep all replicas in memory. */
+    private final AtomicReference<Collection<GroupReplica>> seenByTls = new AtomicReference<>(replicas.values());
+
     private final LearnerTimers timers;
     private final ElectionTimers elections;
     private final SharedHeartbeats heartbeats;
@@ -81,7 +87,7 @@ final class RatisServer implements AutoCloseable {
         this.timeouts = new AdaptiveTimeouts(ElectionTimeouts.of(settings), followers);
         this.timers = new LearnerTimers(new ThreadGroup(settings.self()));
         RenewableTls tls = settings.tls();
-        PeerCertificates peers = tls == null ? null : new PeerCertificates(settings, tls, replicas::values);
+        PeerCertificates peers = tls == null ? null : new PeerCertificates(settings, tls, seenByTls::get);
         PeerChannels channels = new PeerChannels(peers);
         this.elections = new ElectionTimers(recoveries, timeouts.leaders());
         this.heartbeats = new SharedHeartbeats(settings, channels, elections);
@@ -347,6 +353,7 @@ final class RatisServer implements AutoCloseable {
         }
         awaitClosedReplicas();
         timeouts.close();
+        seenByTls.set(List.of());
     }
 
     /** Ratis does not wait for a replica that is already closing, although the next start needs its files. */

@@ -17,6 +17,7 @@ import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.membership.MembershipChange;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +57,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -106,6 +108,25 @@ class PeerCallsTest {
                 assertDenied(() -> append(settings, other, 9, RaftLog.INVALID_LOG_INDEX));
             }
             assertThat(node.status(G1).term()).isLessThan(9);
+        }
+    }
+
+    /** A node that restarts its components would otherwise keep all its earlier state. */
+    @Test
+    void theNativeTlsContextsDoNotKeepAClosedNodeInMemory() {
+        TestCluster.found(directory.resolve("closed"));
+        WeakReference<GroupReplica> replica = replicaOfAClosedNode(settings("closed"));
+
+        Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> {
+            System.gc();
+            return replica.refersTo(null);
+        });
+    }
+
+    private WeakReference<GroupReplica> replicaOfAClosedNode(RaftSettings settings) {
+        try (RaftNode node = start(settings)) {
+            assertThat(term(settings, candidate)).isNotNegative();
+            return new WeakReference<>(node.replica(G1));
         }
     }
 

@@ -70,6 +70,7 @@ public final class JmxServer implements AutoCloseable {
         try {
             registry = LocateRegistry.createRegistry(settings.port(), clients, sockets);
         } catch (IOException e) {
+            sockets.close();
             throw new IOException("JMX cannot listen on " + settings.host() + ":" + settings.port(), e);
         }
         try {
@@ -87,6 +88,7 @@ public final class JmxServer implements AutoCloseable {
             return new JmxServer(connector, registry, sockets);
         } catch (IOException | AlreadyBoundException e) {
             unexport(registry);
+            sockets.close();
             throw new IOException("cannot start JMX: " + e.getMessage(), e);
         }
     }
@@ -120,5 +122,6 @@ public final class JmxServer implements AutoCloseable {
             LOG.info("a JMX client disconnected during shutdown: {}", e.toString());
         }
         unexport(registry);
+        sockets.close();
     }
 }

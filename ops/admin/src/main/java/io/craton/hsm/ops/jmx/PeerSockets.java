@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.rmi.server.RMIServerSocketFactory;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,10 +21,10 @@ final class PeerSockets implements RMIServerSocketFactory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSockets.class);
 
     private final InetAddress address;
-    private final RenewableTls tls;
     private final boolean passwords;
     private final OpenConnections open = new OpenConnections(MAX_CONNECTIONS, MAX_CONNECTIONS, MAX_CONNECTIONS);
     private volatile int port;
+    private volatile @Nullable RenewableTls tls;
 
     /** @param passwords whether clients may sign in with a password, which makes the client certificate optional */
     PeerSockets(InetAddress address, RenewableTls tls, boolean passwords) {
@@ -34,6 +36,11 @@ final class PeerSockets implements RMIServerSocketFactory {
     /** The port of the most recent server socket. */
     int port() {
         return port;
+    }
+
+    /** RMI never forgets a socket factory, which must therefore not keep a stopped node in memory. */
+    void close() {
+        tls = null;
     }
 
     @Override
@@ -60,7 +67,11 @@ final class PeerSockets implements RMIServerSocketFactory {
 
     private Socket secured(Socket plain) throws IOException {
         try {
-            SSLSocket secured = (SSLSocket) tls.context().getSocketFactory().createSocket(plain, null, true);
+            RenewableTls current = tls;
+            if (current == null) {
+                throw new SocketException("JMX has stopped");
+            }
+            SSLSocket secured = (SSLSocket) current.context().getSocketFactory().createSocket(plain, null, true);
             secured.setUseClientMode(false);
             if (passwords) {
                 secured.setWantClientAuth(true);
