@@ -8,6 +8,8 @@ import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.replica.RaftNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +23,8 @@ import java.util.concurrent.TimeUnit;
  * Thread-safe.
  */
 final class RaftConsensus implements Consensus {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftConsensus.class);
+
     /** Pekko gives up a recovery that has received nothing for 30 seconds. */
     private static final Executor AFTER_RECOVERIES = CompletableFuture.delayedExecutor(35, TimeUnit.SECONDS);
 
@@ -114,7 +118,13 @@ final class RaftConsensus implements Consensus {
     @Override
     public void compactLater(String persistenceId, long snapshotSequenceNr) {
         var _ = CompletableFuture.supplyAsync(
-                () -> journal.dropHidden(persistenceId, snapshotSequenceNr), AFTER_RECOVERIES);
+                () -> journal.dropHidden(persistenceId, snapshotSequenceNr), AFTER_RECOVERIES)
+                .thenCompose(dropped -> dropped)
+                .exceptionally(failure -> {
+                    // Expected after a change of leader. The next compaction deletes the same records.
+                    LOG.debug("the journal of {} was not compacted: {}", persistenceId, failure.toString());
+                    return null;
+                });
     }
 
     @Override
