@@ -107,6 +107,9 @@ final class BackupCommands {
         public Integer call() throws CliException {
             JsonNode list = client().patient().call(AdminOperation.BACKUP_LIST);
             print(list, () -> heading(list) + table(list.path("backups")));
+            if (list.path("total").asInt() == 0) {
+                note("Other nodes may have backups in their own directories. Ask them with --endpoint.");
+            }
             return ExitCode.OK;
         }
 

@@ -8,8 +8,6 @@ import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.replica.RaftNode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Adapts the Raft groups to the {@link Consensus} interface of the actors. Token groups are numbered from 1.
@@ -118,7 +118,7 @@ final class RaftConsensus implements Consensus {
     @Override
     public void compactLater(String persistenceId, long snapshotSequenceNr) {
         var _ = CompletableFuture.supplyAsync(
-                () -> journal.dropHidden(persistenceId, snapshotSequenceNr), AFTER_RECOVERIES)
+                        () -> journal.dropHidden(persistenceId, snapshotSequenceNr), AFTER_RECOVERIES)
                 .thenCompose(dropped -> dropped)
                 .exceptionally(failure -> {
                     // Expected after a change of leader. The next compaction deletes the same records.
