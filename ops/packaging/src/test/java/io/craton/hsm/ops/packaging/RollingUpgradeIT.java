@@ -109,19 +109,7 @@ class RollingUpgradeIT {
         systems.forEach(system -> Result.of("cp", "-a", home.toString(), system.file("/root") + "/")
                 .succeeds());
         nodes.forEach((name, node) -> {
-            node.shell("""
-                    cd /root/cluster
-                    install -d -o craton-hsm -m 700 /etc/craton-hsm/key
-                    install -o craton-hsm -m 600 cluster.key /etc/craton-hsm/key
-                    install -o craton-hsm -m 600 %1$s/node.key /etc/craton-hsm
-                    install -m 644 %1$s/node.{conf,pem} ca/ca.{pem,crl} operators/operators.{pem,crl} \\
-                        applications/applications.{pem,crl} /etc/craton-hsm
-                    sed -E -i -e 's|[.][.]/cluster.key|key/cluster.key|' -e 's|[.][.]/[a-z]+/||g' \\
-                        -e 's|data-directory = data|data-directory = /var/lib/craton-hsm|' \\
-                        -e 's|socket = |&/run/craton-hsm/|' /etc/craton-hsm/node.conf
-                    cp -a %1$s/data/raft /var/lib/craton-hsm
-                    chown -R craton-hsm: /var/lib/craton-hsm
-                    """.formatted(name)).succeeds();
+            node.shell("craton-hsm install --new-cluster /root/cluster/" + name).succeeds();
             node.service("craton-hsm").start();
         });
     }
@@ -132,8 +120,8 @@ class RollingUpgradeIT {
         int start = page.indexOf("#!/bin/bash");
         writeCommand("rolling-install", page.substring(start, page.indexOf("```", start)));
         String settings = "CRATON_ADMIN_CA=/root/cluster/ca/ca.pem"
-                + " CRATON_ADMIN_CERTIFICATE=/root/cluster/operators/demo.pem"
-                + " CRATON_ADMIN_KEY=/root/cluster/operators/demo.key CRATON_ADMIN_ENDPOINT="
+                + " CRATON_ADMIN_CERTIFICATE=/root/cluster/operators/cluster-admin.pem"
+                + " CRATON_ADMIN_KEY=/root/cluster/operators/cluster-admin.key CRATON_ADMIN_ENDPOINT="
                 + ADDRESSES.stream().map(it -> "https://" + it + ":7103").collect(Collectors.joining(","));
         writeCommand("craton-admin", forwarding(workstation, settings + " craton-admin"));
         writeCommand("ssh", "#!/bin/bash\n[ \"$2\" = sudo ] && exec \"on-$1\" \"${@:3}\"\n");
@@ -157,6 +145,11 @@ class RollingUpgradeIT {
         return Result.of("bash", "-c", "PATH=" + directory + ":$PATH; " + command);
     }
 
+    private Result runAs(String operator, String command) {
+        return run("craton-admin %s --certificate /root/cluster/operators/%2$s.pem --private-key /root/cluster/operators/%2$s.key"
+                .formatted(command, operator));
+    }
+
     /** @return the application that generates keys */
     private Load startApplications() throws IOException {
         Path program = NativeProgram.compile("p11_loop", directory);
@@ -166,10 +159,13 @@ class RollingUpgradeIT {
             client.shell("umask 077; echo user-4711-pin >/root/pin; echo officer-0815-pin >/root/so-pin")
                     .succeeds();
         }
-        run("craton-admin token init --slot 0 --label first --so-pin-file /root/so-pin")
-                .succeeds();
-        run("craton-admin pin reset --slot 0 --so-pin-file /root/so-pin --new-pin-file /root/pin")
-                .succeeds();
+        for (String command : List.of(
+                "token init --slot 0 --label first --so-pin-file /root/so-pin",
+                "pin reset --slot 0 --so-pin-file /root/so-pin --new-pin-file /root/pin",
+                "application create load",
+                "application grant load --token first --all-keys --allow use,create")) {
+            runAs("security-officer", command).succeeds();
+        }
         Load generator = new Load(workstation, loop(), "generate", "key");
         loads.add(generator);
         loads.add(new Load(workstation, loop(), "sign", "new-library"));
@@ -261,7 +257,7 @@ class RollingUpgradeIT {
             JsonNode status = new ObjectMapper()
                     .readTree(run("craton-admin status -o json").out());
             assertThat(status.path("nodes")).hasSize(3);
-            // The previous version has no setting to accept its plain key file.
+            // "init" does not protect the key files.
             assertThat(status.path("alerts"))
                     .allMatch(alert -> alert.path("id").asText().equals("plain-key-file"));
         });
@@ -269,8 +265,7 @@ class RollingUpgradeIT {
 
     /** Each log has records of both versions. */
     private void checkAuditLogs() {
-        run("craton-admin audit export --certificate /root/cluster/operators/auditor.pem"
-                        + " --private-key /root/cluster/operators/auditor.key /root/audit")
+        runAs("auditor", "audit export /root/audit")
                 .succeeds();
         run("craton-admin audit verify /root/audit/n1 /root/audit/n2 /root/audit/n3")
                 .succeeds();
