@@ -146,8 +146,9 @@ class RollingUpgradeIT {
     }
 
     private Result runAs(String operator, String command) {
-        return run("craton-admin %s --certificate /root/cluster/operators/%2$s.pem --private-key /root/cluster/operators/%2$s.key"
-                .formatted(command, operator));
+        return run(
+                "craton-admin %s --certificate /root/cluster/operators/%2$s.pem --private-key /root/cluster/operators/%2$s.key"
+                        .formatted(command, operator));
     }
 
     /** @return the application that generates keys */
@@ -265,8 +266,7 @@ class RollingUpgradeIT {
 
     /** Each log has records of both versions. */
     private void checkAuditLogs() {
-        runAs("auditor", "audit export /root/audit")
-                .succeeds();
+        runAs("auditor", "audit export /root/audit").succeeds();
         run("craton-admin audit verify /root/audit/n1 /root/audit/n2 /root/audit/n3")
                 .succeeds();
     }
