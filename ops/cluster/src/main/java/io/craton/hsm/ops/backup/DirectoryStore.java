@@ -32,8 +32,8 @@ record DirectoryStore(Path directory) implements BackupStore {
         try {
             createPrivate(directory);
             deleteDrafts(name.cluster());
-            // The backup was made in the node's data directory.
-            if (Files.getFileStore(file).equals(Files.getFileStore(directory))) {
+            // The backup was made in the node's data directory. A FileStore cannot be looked up inside a chroot.
+            if (Files.getAttribute(file, "unix:dev").equals(Files.getAttribute(directory, "unix:dev"))) {
                 DataDiskReserve.requireRoom(directory, Files.size(file));
             }
             PrivateFile.replace(directory.resolve(name.toString()), out -> Files.copy(file, out));
