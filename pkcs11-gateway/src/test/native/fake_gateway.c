@@ -8,6 +8,8 @@
  *   silent=N        answers nothing from request N on
  *   drop=N          closes the connection instead of answering request N, once
  *   retry=N         answers the first N requests with the retry flag
+ *   busy=N          answers the first N handshakes with the retry flag
+ *   cold=N          delays the first N handshakes
  *   denies=N        refuses request N because of a rule
  *   inactive=N      reports a key that is not active in the first N signatures
  *   forget=N        forgets multi-part operations before request N
@@ -76,7 +78,8 @@ static FILE *notes;
 static atomic_uint requests;
 static unsigned silent, drop_at, retry, denies, inactive, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
 static unsigned holds, receipts, uncommitted, restarts;
-static atomic_uint presences;
+static unsigned busy, cold;
+static atomic_uint presences, handshakes;
 static unsigned parks, max_sessions;
 static atomic_uint open_sessions;
 static char named_path[160];
@@ -772,13 +775,17 @@ static bool serve_frame(int fd, uint8_t *frame, uint32_t size, uint64_t *told) {
     if (wants_receipt) {
         note(NOTE_WANTS_RECEIPT, x.sequence);
     }
+    unsigned handshake = x.type == CH_TYPE_HANDSHAKE ? atomic_fetch_add(&handshakes, 1) + 1 : ~0U;
+    if (handshake <= busy) {
+        return reply(fd, &x, CKR_DEVICE_ERROR, CH_FLAG_RETRY);
+    }
     while (x.type == holds && access(released_path, F_OK) != 0) {
         (void)usleep(1000);
     }
     if (silent != 0 && number >= silent) {
         pause();
     }
-    if (late != 0 && number != 0 && number % late == 0) {
+    if (handshake <= cold || (late != 0 && number != 0 && number % late == 0)) {
         (void)usleep(LATE_MICROSECONDS);
     }
     if (closes != 0 && x.type == closes) {
@@ -846,7 +853,7 @@ static void option(const char *text_of) {
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
         {"approved=", &approved}, {"absent=", &absent}, {"closes=", &closes},
         {"holds=", &holds}, {"receipts=", &receipts},
-        {"uncommitted=", &uncommitted}, {"restarts=", &restarts},
+        {"uncommitted=", &uncommitted}, {"restarts=", &restarts}, {"busy=", &busy}, {"cold=", &cold},
     };
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         size_t length = strlen(names[i].name);

@@ -23,6 +23,24 @@ static void initializes_at_once_while_no_gateway_runs(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void finds_the_tokens_of_a_node(const char *option) {
+    start_node(0, option);
+    configure(1, "connect_timeout_ms = 200");
+    OK(initialize());
+    CK_ULONG count = 0;
+    OK(p11->C_GetSlotList(CK_TRUE, NULL, &count));
+    CHECK(count == 2);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void first_call_waits_for_a_slow_node(void) {
+    finds_the_tokens_of_a_node("cold=2");
+}
+
+static void first_call_waits_for_a_busy_node(void) {
+    finds_the_tokens_of_a_node("busy=2");
+}
+
 static void works_without_a_usable_configuration(void) {
     CK_ULONG count = 99;
     CK_SESSION_HANDLE session;
@@ -340,6 +358,8 @@ static void leaves_descriptors_of_the_application_alone(void) {
 
 const struct test life_tests[] = {
     {"initializes_at_once_while_no_gateway_runs", initializes_at_once_while_no_gateway_runs},
+    {"first_call_waits_for_a_slow_node", first_call_waits_for_a_slow_node},
+    {"first_call_waits_for_a_busy_node", first_call_waits_for_a_busy_node},
     {"works_without_a_usable_configuration", works_without_a_usable_configuration},
     {"judges_the_arguments_of_initialize", judges_the_arguments_of_initialize},
     {"answers_not_initialized_from_every_function", answers_not_initialized_from_every_function},

@@ -240,9 +240,13 @@ static void renumber_if_overtaken(struct ch_attempt *attempt) {
 /* Sends the request on an exclusive connection. attempt->connection is NULL afterwards if no node was reachable. */
 static enum ch_transfer send_request(struct ch_attempt *attempt) {
     struct ch_library *library = attempt->call->library;
+    bool busy = false;
     attempt->fresh = false;
-    attempt->connection = ch_connection_take(library, attempt->deadline, &attempt->fresh);
+    attempt->connection = ch_connection_take(library, attempt->deadline, &attempt->fresh, &busy);
     if (attempt->connection == NULL) {
+        if (busy && attempt->effort == CH_BRIEF && !atomic_load(&library->connected)) {
+            attempt->cutoff = 0; /* most programs look for their token only once, when they start */
+        }
         return CH_BROKEN;
     }
     attempt->unreachable = 0;

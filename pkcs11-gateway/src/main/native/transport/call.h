@@ -11,7 +11,7 @@ enum ch_effort {
     CH_ORDINARY,
     CH_SLOW,   /* PIN checks and calls that wait for leases: longer timeouts while the node answers probes */
     CH_LONG,   /* key creation, which may take minutes: waits, up to a limit, while the node answers probes */
-    CH_BRIEF,  /* tries each node once */
+    CH_BRIEF,  /* tries each node once; before the first connection, it waits for a node that is busy */
     CH_ONCE,   /* must not be sent twice: a broken connection gives CH_LOST */
     CH_ONCE_SLOW, /* like CH_ONCE, with the timeouts of CH_SLOW */
     CH_OPTIONAL, /* one attempt at one node: anything but its answer gives CH_LOST */

@@ -105,7 +105,10 @@ static bool connect_node(struct ch_library *library, struct ch_connection *conne
         ch_log(config, "%s: %s", ch_gateway_name(library, node), strerror(errno));
         return false;
     }
+    uint64_t accepted = ch_now();
     if (!secure(library, connection) || !ch_handshake(library, connection)) {
+        /* A refusal comes at once, and a socket's timeout may expire a little early. */
+        connection->is_busy |= ch_now() - accepted > config->connect_timeout_ms / 2;
         ch_connection_close(connection);
         return false;
     }
@@ -206,7 +209,7 @@ static struct ch_connection *claim_replacement(struct ch_library *library, struc
     return connection == NULL ? old : connection;
 }
 
-struct ch_connection *ch_connection_take(struct ch_library *library, uint64_t deadline, bool *fresh) {
+struct ch_connection *ch_connection_take(struct ch_library *library, uint64_t deadline, bool *fresh, bool *busy) {
     struct ch_connection *old = claim_entry(library, deadline);
     struct ch_connection *connection = old;
     if (old == NULL) {
@@ -223,6 +226,7 @@ struct ch_connection *ch_connection_take(struct ch_library *library, uint64_t de
     connection->route = atomic_load(&library->gateways.route);
     unsigned node = ch_gateway_of(connection->route);
     connection->is_prohibited = false;
+    connection->is_busy = false;
     bool connected = connect_node(library, connection, node);
     if (connection->is_prohibited) {
         (void)atomic_fetch_or(&library->gateways.prohibited, 1ULL << node);
@@ -230,6 +234,7 @@ struct ch_connection *ch_connection_take(struct ch_library *library, uint64_t de
         (void)atomic_fetch_and(&library->gateways.prohibited, ~(1ULL << node));
     }
     if (!connected) {
+        *busy = connection->is_busy;
         atomic_store(&old->state, CH_IDLE);
         atomic_store(&connection->state, CH_EMPTY); /* may be the same entry as old */
         ch_gateway_failed(library, node, "cannot be reached");

@@ -34,6 +34,7 @@ struct ch_connection {
     uint64_t presence;   /* from the handshake; 0 if the gateway does not know receipts */
     uint64_t generation; /* see receipts.h; 0 before the first request */
     bool is_prohibited;  /* the handshake was refused because the cluster does not admit the application */
+    bool is_busy;        /* the node accepted the connection, and then was too slow or asked for a retry */
     uint32_t timeout_ms;
     uint32_t spin_limit_us; /* 0 for a remote gateway, which never answers in time */
     struct ch_spin spin;
@@ -77,9 +78,9 @@ void ch_identity_free(struct ch_identity *identity);
 
 /*
  * Returns an exclusive connection to the preferred node. Returns NULL if none became free before the deadline, or if
- * the node is unreachable; in that case the next node becomes the preferred one.
+ * the node is unreachable; in that case the next node becomes the preferred one, and *busy is set if the node is running.
  */
-struct ch_connection *ch_connection_take(struct ch_library *library, uint64_t deadline, bool *fresh);
+struct ch_connection *ch_connection_take(struct ch_library *library, uint64_t deadline, bool *fresh, bool *busy);
 /*
  * Returns a connection to the pool. If calls have moved to another node meanwhile, this counts as a move, because the
  * new node must see what the old one has just done.

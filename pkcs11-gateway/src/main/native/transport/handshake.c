@@ -64,7 +64,8 @@ static bool accept_reply(struct ch_library *library, struct ch_reply *incoming, 
     if (header.code != CKR_OK) {
         ch_log(&library->config, "%s: refused this process with 0x%x", node, header.code);
         connection->is_prohibited = header.code == CKR_ACTION_PROHIBITED;
-        if (mine->known && header.code == CKR_SESSION_CLOSED && (header.flags & CH_FLAG_RETRY) == 0) {
+        connection->is_busy = (header.flags & CH_FLAG_RETRY) != 0;
+        if (mine->known && header.code == CKR_SESSION_CLOSED && !connection->is_busy) {
             forget(&library->identity, mine->version);
         }
         return false;

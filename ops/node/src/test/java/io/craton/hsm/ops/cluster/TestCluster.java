@@ -620,17 +620,12 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * The sorted labels of the private keys, as listed by a single node. A new process asks for the slots only once, and
-     * sees no token if the node is too slow for that (docs/deviations.md). Every other failure is reported at once.
-     */
+    /** The sorted labels of the private keys, as listed by a single node. */
     List<String> keysOn(String node) {
-        List<String> lines = Awaitility.await()
-                .pollDelay(Duration.ZERO)
-                .atMost(Duration.ofMinutes(1))
-                .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).contains(": no token "))
-                .until(() -> loop(clientConfiguration(node), "list", "-", 0).lines(), _ -> true);
-        return lines.stream().map(line -> line.split(" ", 3)[2]).sorted().toList();
+        return loop(clientConfiguration(node), "list", "-", 0).lines().stream()
+                .map(line -> line.split(" ", 3)[2])
+                .sorted()
+                .toList();
     }
 
     /** Runs a command and returns its output. Fails if the exit code is not 0. */
