@@ -113,14 +113,18 @@ sealed interface Revocation {
     /** A record has a list as one text. A subject contains commas too, but none that a kind of credential follows. */
     private static List<Revocation> credentials(JsonNode details, String detail) {
         String list = details.path(detail).asText().replaceAll("^\\[|]$", "");
+        return Stream.of(list.split(", (?=[a-z]+:|any-)"))
+                .flatMap(Revocation::credential)
+                .<Revocation>map(credential -> new OfCredential(details.path("name").asText(), credential))
+                .toList();
+    }
+
+    /** Nothing for an empty list, and for the last entry of a list that the audit log has cut short. */
+    private static Stream<Credential> credential(String text) {
         try {
-            return Stream.of(list.split(", (?=[a-z]+:|any-)"))
-                    .<Revocation>map(
-                            text -> new OfCredential(details.path("name").asText(), Credential.parse(text)))
-                    .toList();
+            return Stream.of(Credential.parse(text));
         } catch (IllegalArgumentException e) {
-            // The list is empty or absent.
-            return List.of();
+            return Stream.empty();
         }
     }
 
