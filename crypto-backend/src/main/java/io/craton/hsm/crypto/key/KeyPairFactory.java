@@ -67,7 +67,8 @@ public final class KeyPairFactory {
     public Outcome<GeneratedKeyPair> generate(Mechanism mechanism, KeyPairParameters parameters) {
         return switch (parameters) {
             case KeyPairParameters.Rsa rsa when mechanism == Mechanism.RSA_PKCS_KEY_PAIR_GEN -> generateRsa(rsa);
-            case KeyPairParameters.Ec ec when mechanism == Mechanism.EC_KEY_PAIR_GEN -> generateEc(ec);
+            case KeyPairParameters.Ec ec
+            when mechanism == Mechanism.EC_KEY_PAIR_GEN && backends.have(PairwiseCheck.FOR_EC) -> generateEc(ec);
             case KeyPairParameters.Octet(ParameterSet set)
             when mechanism.accepts(set.keyType())
                     && mechanism.algorithm() == Algorithm.OCTET_KEY_PAIR

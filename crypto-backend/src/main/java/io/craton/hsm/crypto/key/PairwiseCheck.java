@@ -27,6 +27,9 @@ import java.util.function.Consumer;
  * 6.4.1.1; FIPS 140-3 IG 10.3.A).
  */
 public final class PairwiseCheck {
+    /** A backend that is tested alone may have a curve but lack this mechanism. */
+    static final Mechanism FOR_EC = Mechanism.ECDSA_SHA256;
+
     private static final byte[] MESSAGE = "pairwise consistency".getBytes(StandardCharsets.US_ASCII);
 
     private final KeyLoader keys;
@@ -88,7 +91,7 @@ public final class PairwiseCheck {
 
     /** {@code facts} are the attributes of the public key; {@code material} is PKCS#8. */
     boolean isPair(KeyType type, Attributes facts, Secret material) {
-        return signs(type, type == KeyType.EC ? Mechanism.ECDSA_SHA256 : Mechanism.SHA256_RSA_PKCS, facts, material);
+        return signs(type, type == KeyType.EC ? FOR_EC : Mechanism.SHA256_RSA_PKCS, facts, material);
     }
 
     private boolean signs(KeyType type, Mechanism mechanism, Attributes facts, Secret material) {

@@ -3,7 +3,9 @@ package io.craton.hsm.ops.cert.subject;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.crypto.TestableModule.Subject;
 import io.craton.hsm.crypto.WrongModule;
+import io.craton.hsm.ops.cert.TestableModules;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,5 +21,12 @@ class PlainModuleTest {
         assertThatThrownBy(() -> curves.agreeWithNewKey(Curve.P256, peer.x(), peer.y()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("an agreement on P-256 from jdk failed verification by AWSLC");
+    }
+
+    @Test
+    void aBackendThatCannotTestAKeyPairDoesNotOfferToGenerateIt() {
+        EllipticCurves curves = new EllipticCurves(TestableModules.of(Subject.BC));
+
+        assertThatThrownBy(() -> curves.generate(Curve.P256)).isInstanceOf(NotOfferedException.class);
     }
 }

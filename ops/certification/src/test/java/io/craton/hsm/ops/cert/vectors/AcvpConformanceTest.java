@@ -61,7 +61,8 @@ class AcvpConformanceTest {
                         result.leftOut().values().stream()
                                 .mapToInt(Integer::intValue)
                                 .sum());
-        Optional<Comparison.Result> compared = file.check(responses, subject.name());
+        Optional<Comparison.Result> compared =
+                result.answered() == 0 ? Optional.empty() : file.check(responses, subject.name());
         if (compared.isPresent()) {
             Comparison.Result found = compared.get();
             assertThat(found.same() + found.chosen()).isEqualTo(result.answered());
