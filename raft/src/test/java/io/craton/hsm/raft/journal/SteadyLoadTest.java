@@ -25,6 +25,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * Disk usage stays bounded while actors write, take snapshots and delete superseded records. Writes 40 000 events, or a
  * million with {@code -Dcraton.long=true}.
  */
+@Tag("full")
 class SteadyLoadTest {
     private static final Logger LOG = LoggerFactory.getLogger(SteadyLoadTest.class);
 

@@ -23,6 +23,7 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,7 @@ class KeyFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"JKS", "JCEKS", "PKCS12"})
+    @Tag("full")
     void importsTheKeystoresOfKeytool(String type) throws Exception {
         String keyPassword = type.equals("PKCS12") ? PASSWORD : "another password";
         String keytool = System.getProperty("java.home") + "/bin/keytool -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"

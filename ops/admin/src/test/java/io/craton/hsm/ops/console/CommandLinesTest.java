@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The command shown at the top of each page must be a valid {@code craton-admin} command, even while the node is
  * unavailable.
  */
+@Tag("full")
 class CommandLinesTest {
     private static final Operator EVERYBODY =
             new Operator(new OperatorId("certificate", "anne"), Set.of(Role.values()), SecondFactorUse.NOT_REQUIRED);

@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class TpmDeviceTest {
     private static final byte[] KEY = "thirty-two bytes of a secret key".getBytes(StandardCharsets.US_ASCII);
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A change that needs approval, from request to execution, with real nodes and their journal. */
 @Tag("cluster")
+@Tag("full")
 class ApprovalIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

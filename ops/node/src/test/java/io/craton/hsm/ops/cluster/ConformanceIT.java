@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** Checks in a separate process that the library, backed by a cluster, conforms to PKCS#11 3.2. */
 @Tag("cluster")
+@Tag("full")
 class ConformanceIT {
     private static final Logger LOG = LoggerFactory.getLogger(ConformanceIT.class);
     private static final Duration DEADLINE = Duration.ofSeconds(300);

@@ -13,12 +13,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The chart and {@code craton-hsm kubernetes-secrets} together give a node a configuration that it accepts. */
 @SuppressWarnings("NullAway.Init") // set before all tests
+@Tag("full")
 class ChartSecretsTest {
     @TempDir
     static Path scratch;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Generates the lists of the Java modules that the packaged runtimes consist of, from the programs' classes. */
+@Tag("full")
 class RuntimeModulesTest {
     private static final String HEADING = """
             # The Java modules of this package's runtime. Do not edit: RuntimeModulesTest generates this file with jdeps.
