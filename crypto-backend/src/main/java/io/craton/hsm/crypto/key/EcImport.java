@@ -65,6 +65,9 @@ final class EcImport {
     }
 
     Outcome<KeyImport> importPrivate(Attributes attributes, Map<AttributeType, Secret> material) {
+        if (!backends.have(PairwiseCheck.FOR_EC)) {
+            return Outcome.refused(Fault.CURVE_NOT_SUPPORTED);
+        }
         return curve(attributes).flatMap(curve -> {
             Secret value = material.get(AttributeType.VALUE);
             if (value == null) {

@@ -24,9 +24,10 @@ class PlainModuleTest {
     }
 
     @Test
-    void aBackendThatCannotTestAKeyPairDoesNotOfferToGenerateIt() {
+    void aBackendThatCannotTestAKeyPairDoesNotOfferToGenerateOrImportIt() {
         EllipticCurves curves = new EllipticCurves(TestableModules.of(Subject.BC));
 
         assertThatThrownBy(() -> curves.generate(Curve.P256)).isInstanceOf(NotOfferedException.class);
+        assertThatThrownBy(() -> curves.pairOf(Curve.P256, new byte[] {1})).isInstanceOf(NotOfferedException.class);
     }
 }
