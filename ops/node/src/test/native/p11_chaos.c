@@ -744,6 +744,7 @@ int main(int argc, char **argv) {
     } else if (strcmp(task, "login") == 0) {
         log_in_and_out(token, atof(argv[8]));
     } else if (strcmp(task, "hoard") == 0) {
+        snprintf(self, sizeof self, "%s-%s", task, argv[7]); /* each process has a login of its own */
         hoard(token, client, atof(argv[8]));
     } else if (strcmp(task, "guess") == 0) {
         strcpy(self, task); /* all clients use up the attempts of one PIN */

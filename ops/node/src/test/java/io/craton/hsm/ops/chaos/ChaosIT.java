@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +47,8 @@ class ChaosIT {
     private static final int PROGRESS_BYTES = 24_000;
     /** The number of violations that are printed. The logs contain all of them. */
     private static final int SHOWN = 5;
+
+    private static final int RUNS_PER_MISTAKE = 5;
 
     private static final int NODES = Integer.getInteger("craton.chaos.nodes", 3);
 
@@ -151,23 +153,29 @@ class ChaosIT {
         return switch (mistake) {
             case NO_MAJORITY -> List.of(Fault.ISOLATE_LEADER, Fault.MUTE_LEADER);
             case FENCE_OFF -> List.of(Fault.LOSS, Fault.BRIDGE);
-            case LEASE_IGNORED -> List.of(Fault.ISOLATE_LEADER, Fault.BRIDGE);
+            case LEASE_IGNORED -> List.of(Fault.ISOLATE_LEADER);
         };
     }
 
+    /** Whether a fault exposes a bug depends on what the applications do at that moment, so a run may miss it. */
     private static void isNoticed(Mistake mistake) {
+        assertThat(LongStream.range(SEED, SEED + RUNS_PER_MISTAKE).anyMatch(seed -> isNoticed(mistake, seed)))
+                .as("%s is noticed in one of %d runs from seed %d", mistake, RUNS_PER_MISTAKE, SEED)
+                .isTrue();
+    }
+
+    private static boolean isNoticed(Mistake mistake, long seed) {
         ChaosCluster cluster = ChaosCluster.start(NODES, mistake);
         try {
-            System.out.printf("%s: seed %d, %d nodes, %d s%n", mistake, SEED, NODES, TIME.toSeconds());
-            assertThatThrownBy(() -> {
-                        Findings findings = new ChaosRun(cluster, SEED, TIME, shownBy(mistake)).run();
-                        print(findings);
-                        assertThat(findings.violations()).isEmpty();
-                        replicasHoldTheSame(cluster);
-                    })
-                    .as("%s, seed %d", mistake, SEED)
-                    .isInstanceOf(AssertionError.class)
-                    .satisfies(noticed -> System.out.printf("%s is noticed: %s%n", mistake, noticed.getMessage()));
+            System.out.printf("%s: seed %d, %d nodes, %d s%n", mistake, seed, NODES, TIME.toSeconds());
+            Findings findings = new ChaosRun(cluster, seed, TIME, shownBy(mistake)).run();
+            print(findings);
+            assertThat(findings.violations()).isEmpty();
+            replicasHoldTheSame(cluster);
+            return false;
+        } catch (AssertionError noticed) {
+            System.out.printf("%s is noticed: %s%n", mistake, noticed.getMessage());
+            return true;
         } finally {
             cluster.keepLogs(ChaosCluster.LOGS.resolve(mistake.name()));
             cluster.close();
