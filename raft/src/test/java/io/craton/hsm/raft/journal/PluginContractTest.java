@@ -6,10 +6,10 @@ import io.craton.hsm.raft.replica.RaftNode;
 import io.craton.hsm.raft.replica.TestCluster;
 import java.nio.file.Path;
 import org.apache.pekko.actor.ActorSystem;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The plugins meet their contract on an embedded node, on the leader of three nodes, and on a follower. */

@@ -74,14 +74,14 @@ public final class HeapExchange implements AutoCloseable {
     /** Writes only if this node's heap has changed, and reads only if the group {@code meta} has. Blocks. */
     public void exchange() throws UnavailableException {
         NodeHeaps known = state.follow(INTERVAL);
-        memory.learnSmallestHeap(withOwn(known).smallest(members.get()).orElse(memory.heapBytes()));
+        memory.learnSmallestHeap(withOwn(known).smallest(members.get()).orElse(memory.storableHeapBytes()));
         if (!withOwn(known).equals(known)) {
             state.change(INTERVAL, now -> new AgreedState.Change<>(List.of(new Changed(withOwn(now))), true));
         }
     }
 
     private NodeHeaps withOwn(NodeHeaps others) {
-        return others.with(self, memory.heapBytes(), members.get());
+        return others.with(self, memory.storableHeapBytes(), members.get());
     }
 
     @Override

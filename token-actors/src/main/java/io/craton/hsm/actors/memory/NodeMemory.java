@@ -22,6 +22,9 @@ public final class NodeMemory {
     /** The journal accepts a snapshot of at most 4 096 parts of about 1 MiB. */
     private static final long MAX_GROUP_BYTES = 2L << 30;
 
+    /** Replicated state is on disk several times: in the Raft log, the journal, its snapshots and its checkpoints. */
+    private static final int DISK_BYTES_PER_HEAP_BYTE = 8;
+
     /** The names appear in metrics. The percentages are of the heap that is not reserved; the rest is for garbage. */
     public enum Budget {
         /** The objects of all tokens, and what tokens record about keys. Divided among the groups. */
@@ -65,6 +68,7 @@ public final class NodeMemory {
 
     private final Consensus consensus;
     private final long heapBytes;
+    private final long storableHeapBytes;
     private final MemoryBudget sessions;
     private final MemoryBudget requests;
     private final MemoryBudget caches;
@@ -75,18 +79,22 @@ public final class NodeMemory {
 
     private volatile long smallestHeapBytes;
 
-    /** @param heapBytes the most heap that this process can get */
-    public NodeMemory(Consensus consensus, long heapBytes) {
+    /**
+     * @param heapBytes the most heap that this process can get
+     * @param diskBytes the size of the file system that holds the data directory, or 0 if it is unknown
+     */
+    public NodeMemory(Consensus consensus, long heapBytes, long diskBytes) {
         this.consensus = consensus;
         this.heapBytes = heapBytes;
-        this.smallestHeapBytes = heapBytes;
-        this.sessions = ofNode(Budget.SESSIONS);
-        this.requests = ofNode(Budget.REQUESTS);
-        this.caches = ofNode(Budget.CACHES);
-        this.locked = ofNode(Budget.LOCKED);
+        this.storableHeapBytes = diskBytes > 0 ? Math.min(heapBytes, diskBytes / DISK_BYTES_PER_HEAP_BYTE) : heapBytes;
+        this.smallestHeapBytes = storableHeapBytes;
+        this.sessions = ofNode(Budget.SESSIONS, storableHeapBytes);
+        this.requests = ofNode(Budget.REQUESTS, heapBytes);
+        this.caches = ofNode(Budget.CACHES, heapBytes);
+        this.locked = ofNode(Budget.LOCKED, heapBytes);
     }
 
-    private MemoryBudget ofNode(Budget budget) {
+    private static MemoryBudget ofNode(Budget budget, long heapBytes) {
         long limit = budget.bytesAt(heapBytes);
         return new MemoryBudget(() -> limit);
     }
@@ -101,13 +109,18 @@ public final class NodeMemory {
         return heapBytes;
     }
 
-    /** The smallest heap among the nodes of the cluster, as far as this node knows. */
+    /** The part of the heap that counts for tokens and sessions, which must also fit on the data disk. */
+    public long storableHeapBytes() {
+        return storableHeapBytes;
+    }
+
+    /** The smallest {@linkplain #storableHeapBytes() storable heap} among the nodes of the cluster, as far as this node knows. */
     public long smallestHeapBytes() {
         return smallestHeapBytes;
     }
 
     public void learnSmallestHeap(long bytes) {
-        smallestHeapBytes = Math.min(heapBytes, bytes);
+        smallestHeapBytes = Math.min(storableHeapBytes, bytes);
     }
 
     public MemoryBudget requests() {

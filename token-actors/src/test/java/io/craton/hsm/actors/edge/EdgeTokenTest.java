@@ -26,7 +26,7 @@ class EdgeTokenTest {
 
     private static EdgeToken token() {
         try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES])) {
-            NodeMemory memory = new NodeMemory(FakeConsensus.idle(), 1L << 30);
+            NodeMemory memory = new NodeMemory(FakeConsensus.idle(), 1L << 30, 0);
             return new EdgeToken(SLOT, key.sealer(Purpose.LEASE), memory);
         }
     }

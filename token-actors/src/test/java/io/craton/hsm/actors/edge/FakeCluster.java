@@ -177,7 +177,7 @@ public final class FakeCluster implements AutoCloseable {
                         HeapExchange.KIND.eventType()),
                 new LeaseSetup());
         consensus.started(name, Adapter.toClassic(system.system()));
-        NodeMemory memory = new NodeMemory(consensus.viewOf(name), heapBytes);
+        NodeMemory memory = new NodeMemory(consensus.viewOf(name), heapBytes, 0);
         HsmNode node = HsmNode.start(
                 system,
                 consensus.viewOf(name),

@@ -103,7 +103,7 @@ public final class InMemoryNode {
                 crypto,
                 key,
                 LoginSecrets.inMemory(),
-                new NodeMemory(consensus.viewOf(NAME), Runtime.getRuntime().maxMemory()),
+                new NodeMemory(consensus.viewOf(NAME), Runtime.getRuntime().maxMemory(), 0),
                 SLOTS,
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,

@@ -209,7 +209,21 @@ class MemoryLimitTest {
 
     @Test
     void theSmallestHeapLimitsTokensEvenWhileItsNodeIsDown() throws UnavailableException {
-        NodeMemory small = new NodeMemory(cluster.consensus().viewOf("n3"), HEAP_BYTES / 2);
+        assertHalvesTokens(new NodeMemory(cluster.consensus().viewOf("n3"), HEAP_BYTES / 2, 0));
+    }
+
+    @Test
+    void aSmallDiskLimitsTokensAndSessionsLikeASmallHeap() throws UnavailableException {
+        NodeMemory small = new NodeMemory(cluster.consensus().viewOf("n3"), HEAP_BYTES, 4 * HEAP_BYTES);
+
+        assertHalvesTokens(small);
+        assertThat(small.reports())
+                .filteredOn(report -> report.budget() == Budget.SESSIONS)
+                .extracting(report -> report.use().limitBytes())
+                .containsExactly(Budget.SESSIONS.bytesAt(HEAP_BYTES / 2));
+    }
+
+    private void assertHalvesTokens(NodeMemory small) throws UnavailableException {
         exchange("n3", small, FakeCluster.NODES);
         NodeMemory leader = cluster.memory(cluster.consensus().leader());
         exchange("n1", leader, FakeCluster.NODES);

@@ -25,7 +25,7 @@ final class MemoryMetrics {
             .with(longGauge(
                     "smallest_bytes",
                     Unit.BYTES,
-                    "Smallest heap of any node, which limits the tokens.",
+                    "Smallest heap of any node, or an eighth of its data disk if that is less. It limits the tokens.",
                     NodeMemory::smallestHeapBytes));
 
     static final MetricGroup<?> BUDGET = MetricGroup.group(

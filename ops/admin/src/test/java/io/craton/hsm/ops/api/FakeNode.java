@@ -91,7 +91,7 @@ public record FakeNode(
     @Override
     public Optional<NodeMemory> memory() {
         return admin.map(
-                _ -> new NodeMemory(FakeConsensus.idle(), Runtime.getRuntime().maxMemory()));
+                _ -> new NodeMemory(FakeConsensus.idle(), Runtime.getRuntime().maxMemory(), 0));
     }
 
     @Override

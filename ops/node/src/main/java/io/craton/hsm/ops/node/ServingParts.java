@@ -180,7 +180,10 @@ final class ServingParts implements AutoCloseable {
                     configuration.cluster().tokenGroups(),
                     membership.steady(),
                     majority);
-            NodeMemory memory = new NodeMemory(consensus, Runtime.getRuntime().maxMemory());
+            NodeMemory memory = new NodeMemory(
+                    consensus,
+                    Runtime.getRuntime().maxMemory(),
+                    configuration.node().dataDirectory().toFile().getTotalSpace());
             HsmNode node = started.add(HsmNode.start(
                     system,
                     consensus,

@@ -115,7 +115,8 @@ sealed interface Revocation {
         String list = details.path(detail).asText().replaceAll("^\\[|]$", "");
         return Stream.of(list.split(", (?=[a-z]+:|any-)"))
                 .flatMap(Revocation::credential)
-                .<Revocation>map(credential -> new OfCredential(details.path("name").asText(), credential))
+                .<Revocation>map(
+                        credential -> new OfCredential(details.path("name").asText(), credential))
                 .toList();
     }
 

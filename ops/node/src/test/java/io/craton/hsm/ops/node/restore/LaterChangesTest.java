@@ -94,7 +94,11 @@ class LaterChangesTest {
         Act.Detail web = detail("name", "web");
         done(-2, "break-glass.rotate");
         done(-1, "operator.reset-second-factor", detail("provider", "ldap"), detail("name", "ann"));
-        done(1, "application.set", web, detail("removeCredentials", List.of("subject:CN=a, O=b", "cn:c", "cn:back", "certificate:0f\u2026")));
+        done(
+                1,
+                "application.set",
+                web,
+                detail("removeCredentials", List.of("subject:CN=a, O=b", "cn:c", "cn:back", "certificate:0f\u2026")));
         done(2, "application.set", web, detail("addCredentials", List.of("cn:back")));
         done(3, "operator.reset-second-factor", detail("provider", "ldap"), detail("name", "eve"));
 
