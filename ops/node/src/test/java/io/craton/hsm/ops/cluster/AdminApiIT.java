@@ -238,12 +238,12 @@ class AdminApiIT {
         assertDone(api.delete(session));
     }
 
-    /** 100 000 objects with {@code -Dcraton.long=true}. */
+    /** 12 000 objects with {@code -Dcraton.long=true}, which fit into the smallest heap. */
     @Test
     @Order(5)
     @Tag("full")
     void pagesThroughMoreObjectsThanAnAnswerHolds() {
-        int objects = Boolean.getBoolean("craton.long") ? 100_000 : 2_500;
+        int objects = Boolean.getBoolean("craton.long") ? 12_000 : 2_500;
         cluster.run(
                 Map.of("CRATON_HSM_CONFIG", cluster.clientConfiguration("n1").toString()),
                 Duration.ofMinutes(15),
