@@ -42,6 +42,12 @@ class InstallAndSignIT {
                     .content()
                     .contains("tls://127.0.0.1:7106");
             Signing.withClientPackage(application, node).generateKey().signs();
+
+            // Only root can read a downloaded backup, but the check runs as the user of the service.
+            node.shell("""
+                    cd "$(mktemp -d)" && craton-admin backup create && craton-admin backup download --out b.backup &&
+                    craton-hsm restore --config /etc/craton-hsm/node.conf --check "$PWD/b.backup"
+                    """).succeeds();
         }
     }
 }
