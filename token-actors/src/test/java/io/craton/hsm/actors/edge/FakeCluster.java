@@ -136,6 +136,11 @@ public final class FakeCluster implements AutoCloseable {
         return new FakeCluster(List.of("n1"), MechanismPolicy.STANDARD, false);
     }
 
+    /** Another cluster, whose slots are all empty. */
+    static FakeCluster ofThreeNodes() {
+        return new FakeCluster(NODES, MechanismPolicy.STANDARD, false);
+    }
+
     /** Another cluster, whose n1 has a cryptographic module of its own: {@link #failModuleOfFirst}. */
     static FakeCluster whoseFirstCanFail() {
         return new FakeCluster(NODES, MechanismPolicy.STANDARD, true);

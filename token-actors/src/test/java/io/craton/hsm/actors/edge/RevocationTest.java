@@ -169,8 +169,15 @@ class RevocationTest {
         assertThat(usedAfterwards).isFalse();
     }
 
+    /** A new leader of the shared cluster is busy for seconds, because it loads the tokens of all earlier tests. */
     @Test
     void keepsNoChangeWaitingAfterLeadershipWasHandedOver() throws Exception {
+        try (FakeCluster quiet = FakeCluster.ofThreeNodes()) {
+            new RevocationTest(quiet).assertDestroysAtOnceAfterHandOver();
+        }
+    }
+
+    private void assertDestroysAtOnceAfterHandOver() throws Exception {
         Waiting.assertDoesNotWaitFor(LeaseTerms.DURATION.dividedBy(2), () -> {
             ObjectHandle leased = owner.hmacKey(owning, true);
             done(holder.sign(holding, Mechanism.SHA256_HMAC, leased, DATA));
