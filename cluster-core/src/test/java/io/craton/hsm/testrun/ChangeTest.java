@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses the classes of this package as its input. */
+@Tag("full")
 class ChangeTest {
     private static final String MODULE = "cluster-core";
 

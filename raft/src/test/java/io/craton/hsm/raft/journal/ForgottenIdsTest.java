@@ -14,10 +14,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Batches of actors that start, write and end permanently. */
+@Tag("full")
 class ForgottenIdsTest {
     private static final int LOTS = 2;
     private static final int IDS = 80;

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A process is killed while it writes. The next process in its directory must start and have every acknowledged write.
  * Runs once, or many times with {@code -Dcraton.long=true}.
  */
+@Tag("full")
 class KilledNodeTest {
     private static final int KILLS = Boolean.getBoolean("craton.long") ? 10 : 1;
     private static final long SEED = 20261121;

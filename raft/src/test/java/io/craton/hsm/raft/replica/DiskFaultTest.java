@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Disk failures on a running node, and restarts afterwards. */
+@Tag("full")
 class DiskFaultTest {
     private final TestCluster cluster = TestCluster.shared();
     private final TestWriter writer = new TestWriter(cluster);

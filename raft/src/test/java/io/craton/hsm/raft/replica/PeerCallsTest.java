@@ -59,6 +59,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Responses of the Raft port to individual calls of the peer protocol. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class PeerCallsTest {
     private static final String CANDIDATE = "n2";
     private static final String REMOVED = "n3";

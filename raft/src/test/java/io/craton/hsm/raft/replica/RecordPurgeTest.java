@@ -26,9 +26,11 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Outdated records are removed from the journal, the snapshots and the log of every node. */
+@Tag("full")
 class RecordPurgeTest {
     private static final UUID WRITER = new UUID(1, 1);
     private static final String OUTDATED = "written before";

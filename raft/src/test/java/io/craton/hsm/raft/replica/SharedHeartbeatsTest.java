@@ -19,8 +19,10 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SharedHeartbeatsTest {
     /** No answer to a request of Ratis is expected to be this much later than the request. */
     private static final long QUIET_MILLIS = 300;

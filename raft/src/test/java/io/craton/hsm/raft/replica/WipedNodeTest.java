@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that lost their disk have forgotten their votes and acknowledgements. This must not lose data. */
+@Tag("full")
 class WipedNodeTest {
     /** Long enough for several elections. */
     private static final Duration A_WHILE = Duration.ofSeconds(2);
@@ -76,7 +77,6 @@ class WipedNodeTest {
     }
 
     @Test
-    @Tag("full")
     void acknowledgesNothingToALeaderThatHasNoMajorityWithoutIt() {
         cluster = TestCluster.shared();
         TestWriter writer = new TestWriter(cluster);
@@ -110,7 +110,6 @@ class WipedNodeTest {
     }
 
     @Test
-    @Tag("full")
     void restartsAfterAnInterruption() {
         cluster = TestCluster.shared();
         TestWriter writer = new TestWriter(cluster);
@@ -174,7 +173,6 @@ class WipedNodeTest {
     }
 
     @Test
-    @Tag("full")
     void foundsOnlyOnce() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         Path data = cluster.settings("n1").dataDirectory();
@@ -190,7 +188,6 @@ class WipedNodeTest {
     }
 
     @Test
-    @Tag("full")
     void resumesAnInterruptedFounding() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         cluster.stop("n1");

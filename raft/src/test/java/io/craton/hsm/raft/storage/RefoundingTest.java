@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Creating a new cluster from a surviving node or a backup. */
+@Tag("full")
 class RefoundingTest {
     private static final Duration SNAPSHOT = Duration.ofSeconds(20);
 

@@ -32,12 +32,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every operation in every state, and every change of state, on a node that has the key under its lease. */
 @ExtendWith(FakeCluster.Shared.class)
+@Tag("full")
 class KeyStateTableTest {
     private static final Template SECRET = Template.of(Attributes.builder()
             .put(ObjectClass.SECRET_KEY)

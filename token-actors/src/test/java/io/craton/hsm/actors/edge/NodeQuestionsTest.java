@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Sends questions between real actor systems. The first byte of a question selects the answer. */
 @ExtendWith(FakeCluster.Shared.class)
+@Tag("full")
 class NodeQuestionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

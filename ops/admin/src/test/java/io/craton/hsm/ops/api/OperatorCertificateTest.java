@@ -45,11 +45,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Enrolling and revoking through the API. The tests share one registry, so each uses its own names. */
+@Tag("full")
 class OperatorCertificateTest {
     private static final String CLIENT = "extendedKeyUsage=clientAuth";
     private static final Caller BREAK_GLASS =

@@ -36,10 +36,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Roles, providers, the sign-in policy and approval rules through the API. */
+@Tag("full")
 class OperatorSettingsTest {
     private static final String SECRET = "a-secret-of-the-provider";
     private static final String OFFICERS = "{group = \"ou=officers\", roles = [security-officer]}";

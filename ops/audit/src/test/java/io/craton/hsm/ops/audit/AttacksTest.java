@@ -26,10 +26,12 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests each attack in docs/concepts/audit.md: an attacker with a node's disk cannot alter its history undetected. */
+@Tag("full")
 class AttacksTest {
     private static final String SEGMENT = "000000000000000001.jsonl";
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An application is registered, signs with its one key and is revoked, without files on the nodes and restarts. */
 @Tag("cluster")
+@Tag("full")
 class ApplicationsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

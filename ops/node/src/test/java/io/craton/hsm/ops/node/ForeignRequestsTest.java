@@ -48,6 +48,7 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
  * credentials.
  */
 @Timeout(120)
+@Tag("full")
 class ForeignRequestsTest {
     private static final String ELSEWHERE = "https://elsewhere.example";
     private static final String JSON = "application/json";

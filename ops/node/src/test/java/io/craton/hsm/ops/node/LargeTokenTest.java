@@ -39,6 +39,7 @@ import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -48,6 +49,7 @@ import org.slf4j.LoggerFactory;
  * The snapshot of a very large token is replicated in parts, and the next process recovers the token from it. Uses 100
  * 000 objects with {@code -Dcraton.long=true}.
  */
+@Tag("full")
 class LargeTokenTest {
     private static final Logger LOG = LoggerFactory.getLogger(LargeTokenTest.class);
     private static final int OBJECTS = Boolean.getBoolean("craton.long") ? 100_000 : 5_000;

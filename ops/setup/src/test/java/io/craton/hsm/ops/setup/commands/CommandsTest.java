@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands on a {@code CRATON_HOME}, and has OpenSSL and the node's reader check what they write. */
+@Tag("full")
 class CommandsTest {
     @TempDir
     Path directory;

@@ -30,10 +30,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Impostors, and clients that misbehave. */
+@Tag("full")
 class JoinListenerTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
