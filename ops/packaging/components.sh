@@ -8,7 +8,7 @@ list_components() {
     while read -r file; do
         case $file in
             */backends/*/provider.jar) provider_component "$file" ;;
-            */runtime/lib/* | */generated/parser.jar) ;;
+            */runtime/lib/* ) ;;
             *.jar) jar_component "$(basename "$file" .jar)" "$file" ;;
             */runtime/release) runtime_component "$file" ;;
             */libcraton_hsm.so) openssl_component "$file" ;;
@@ -78,8 +78,7 @@ Third-party software in Craton HSM $version
 The jars are unmodified. Where a jar has licence and notice files, they are in its META-INF
 directory; those of the Java runtime are in runtime/legal. The text of each licence is at
 https://spdx.org/licenses/. Maven Central has the source code of the jars, and the Java runtime's
-vendor has its source code. craton-admin also has generated/parser.jar, a copy of picocli's classes
-that was converted to a newer class file format.
+vendor has its source code.
 EOF
     awk -F '|' -v own="$OWN_AUTHORS" '
         $5 != own { printf "\n%s %s\n  Authors: %s\n", $1, $2, $5; if ($4 != "") printf "  Licence: %s\n", $4 }' <<<"$1"

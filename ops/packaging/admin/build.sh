@@ -33,11 +33,9 @@ stage_admin() {
     stage_program cli "$root"
     rm "$root/cli.classpath"
     install -D -m 644 -t "$root/jvm" "$packaging"/jvm/{base,short-command,no-logging,admin}.args
-    mkdir "$root/generated"
-    packaging_program cli io.craton.hsm.ops.program.ParserUpgrade "$root/generated/parser.jar"
     install -D -m 755 -t "$root/bin" "$sources"/bin/{craton-admin,create-cache}
     # shellcheck disable=SC2016 # the launcher expands the variable
-    class_path='$root/generated/parser.jar:'$(staged_class_path cli '$root/lib')
+    class_path=$(staged_class_path cli '$root/lib')
     sed "s|@CLASS_PATH@|$class_path|" "$sources/bin/java.sh" >"$root/bin/java.sh"
 }
 

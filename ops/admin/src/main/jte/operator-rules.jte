@@ -37,7 +37,7 @@
 `, content = @`
 @template.operator-tabs(current = "/operators/rules")
 @if(!policy.path("replicated").asBoolean())
-  <p class="muted">These settings still come from the configuration file of each node. You can change them here after <code>craton-admin cluster upgrade</code>.</p>
+  <p class="muted">These settings still come from the configuration file of each node. The cluster has not imported them yet.</p>
 @endif
 <section aria-labelledby="policy">
   <h2 id="policy">Sign-in policy</h2>

@@ -31,7 +31,7 @@ public final class ApprovalCodec {
 
     private static final String WHAT = "approvals";
     private static final Pattern ID = Pattern.compile("[0-9a-f]{1,32}");
-    private static final Pattern OPERATION = Pattern.compile("[A-Za-z0-9]{1,100}");
+    private static final Pattern OPERATION = Pattern.compile("[a-z.-]{1,100}");
     private static final int MAX_ITERATIONS = 100_000_000;
 
     private static final int ASKED = 1;

@@ -1,8 +1,7 @@
 package io.craton.hsm.auth.approval;
 
 /**
- * The parts of {@link ChangeRequest#text}, which has one on each line. Requests stored by older builds have only the
- * first.
+ * The parts of {@link ChangeRequest#text}, which has one on each line.
  *
  * @param request the method, path and fields, without secrets
  * @param description what the change does, in words

@@ -40,12 +40,7 @@ final class ApprovalSamples {
 
     static ChangeRequest request(OperatorId requester, int needed, long atMillis) {
         return ChangeRequest.asked(
-                requester,
-                "putNodesNodeRemoval",
-                "PUT /api/v1/nodes/n1/removal {\"force\":true}",
-                WHOLE,
-                needed,
-                atMillis);
+                requester, "node.remove", "PUT /api/v1/nodes/n1/removal {\"force\":true}", WHOLE, needed, atMillis);
     }
 
     /** One request in each status. */

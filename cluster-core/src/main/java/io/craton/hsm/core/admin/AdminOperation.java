@@ -24,11 +24,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -987,35 +985,18 @@ public enum AdminOperation {
         Map<String, AdminOperation> all = new HashMap<>();
         for (AdminOperation operation : values()) {
             all.put(operation.id, operation);
-            all.put(operation.formerId(), operation);
         }
         return Map.copyOf(all);
     }
 
-    /** Finds an operation by its ID or by its {@linkplain #formerId former ID}. */
+    /** Finds an operation by its ID. */
     public static Optional<AdminOperation> named(String name) {
         return Optional.ofNullable(BY_NAME.get(name));
-    }
-
-    /** Translates a former ID to the current one, and returns any other name unchanged. */
-    public static String currentId(String name) {
-        return named(name).map(AdminOperation::id).orElse(name);
     }
 
     /** The ID in the form {@code subject.action}, for example {@code node.drain}. */
     public String id() {
         return id;
-    }
-
-    /**
-     * The ID that earlier builds derived from the method and path, for example {@code putNodesNodeDrain}. It occurs
-     * in old audit records. Stored approval requests still use it, because their format does not allow dots.
-     */
-    public String formerId() {
-        return Arrays.stream(path.replace("/api/v1", "").split("[^a-z0-9]+"))
-                .filter(word -> !word.isEmpty())
-                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
-                .collect(Collectors.joining("", method.name().toLowerCase(Locale.ROOT), ""));
     }
 
     public HttpMethod method() {

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  * <li>{@code log/}: the files of Ratis
  * <li>{@code journal/}: the databases
- * <li>{@code identity}: the cluster and node that own the directory, so that a wrong path is detected before anything
- * is written
+ * <li>{@code identity}: the format of the data, and the cluster and node that own the directory, so that a wrong build
+ * or path is detected before anything is written
  * <li>{@code founding}: exists while a new cluster is being created here
  * <li>{@code recovering/}: one file for each group that started empty in an existing cluster
  * <li>{@code distrusted/}: one file for each group that must be or is being rebuilt, with the reason
@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 public record DataDirectory(Path root) {
     private static final String CLUSTER = "cluster=";
+
+    /** The first line of {@code identity}. Raise it when a build can no longer read the data of earlier ones. */
+    private static final String FORMAT = "format=2\n";
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
@@ -43,6 +46,7 @@ public record DataDirectory(Path root) {
     public static DataDirectory prepare(RaftSettings settings) {
         DataDirectory directory = new DataDirectory(settings.dataDirectory().toAbsolutePath());
         try {
+            directory.requireFormat();
             Files.createDirectories(directory.log());
             Files.createDirectories(directory.root.resolve("journal"));
             directory.checkIdentity(settings);
@@ -53,6 +57,20 @@ public record DataDirectory(Path root) {
             throw new RaftStartException("cannot use the data directory " + directory.root + ": " + e.getMessage(), e);
         }
         return directory;
+    }
+
+    /**
+     * Refuses data that this build cannot read. Changes nothing; a new directory passes.
+     *
+     * @throws RaftStartException if the directory has another format
+     */
+    public void requireFormat() throws IOException {
+        Path file = root.resolve("identity");
+        Optional<byte[]> identity = Files.exists(file) ? Checksummed.unwrap(Disk.read(file)) : Optional.empty();
+        if (identity.isPresent() && !new String(identity.get(), StandardCharsets.UTF_8).startsWith(FORMAT)) {
+            throw new RaftStartException("the data directory " + root + " has a format that this build cannot read;"
+                    + " use the build that wrote it, or start with an empty data directory");
+        }
     }
 
     public Path log() {
@@ -193,7 +211,7 @@ public record DataDirectory(Path root) {
     }
 
     private static String identity(RaftSettings settings) {
-        return CLUSTER + settings.clusterName() + "\nnode=" + settings.self() + "\ntoken-groups="
+        return FORMAT + CLUSTER + settings.clusterName() + "\nnode=" + settings.self() + "\ntoken-groups="
                 + settings.tokenGroups() + "\n";
     }
 
@@ -226,6 +244,6 @@ public record DataDirectory(Path root) {
     }
 
     private static String oneLine(String identity) {
-        return identity.strip().replace("\n", ", ");
+        return identity.replace(FORMAT, "").strip().replace("\n", ", ");
     }
 }

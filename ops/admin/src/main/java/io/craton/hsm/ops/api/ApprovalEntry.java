@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.ChangeText;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
 import java.util.List;
@@ -60,7 +59,7 @@ record ApprovalEntry(
         return new ApprovalEntry(
                 stored.id(),
                 request.requester().toString(),
-                AdminOperation.currentId(request.operation()),
+                request.operation(),
                 description(request),
                 ChangeText.parse(request.text()).request(),
                 request.needed(),
@@ -78,15 +77,8 @@ record ApprovalEntry(
                         : describe(request) + (failure == null ? "" : " Reason: " + failure));
     }
 
-    /** Requests of older builds have no description, so the title of the operation and the request stand in. */
     static String description(ChangeRequest request) {
-        ChangeText text = ChangeText.parse(request.text());
-        return text.description().isEmpty()
-                ? AdminOperation.named(request.operation())
-                                .map(known -> known.title() + ": ")
-                                .orElse("")
-                        + text.request()
-                : text.description();
+        return ChangeText.parse(request.text()).description();
     }
 
     private static String state(ChangeRequest request) {

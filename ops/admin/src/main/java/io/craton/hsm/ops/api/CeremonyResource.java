@@ -48,8 +48,7 @@ final class CeremonyResource {
 
     private RouteResult<Done> check(CeremonyCheck request) {
         return ProtectionMethod.named(request.method())
-                .map(method -> KeyProtectionResource.ask(
-                                node, service -> KeyProtectionResource.usable(node, service, method))
+                .map(method -> KeyProtectionResource.ask(node, service -> KeyProtectionResource.usable(service, method))
                         .then(_ -> AttestationKeyResource.ask(node, attestation -> {
                             // Only a signature shows that the key exists and that its certificates are valid.
                             var _ = attestation.signDocument("ceremony-check", new byte[0]);

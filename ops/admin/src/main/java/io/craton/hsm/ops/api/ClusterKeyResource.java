@@ -100,7 +100,7 @@ final class ClusterKeyResource {
     }
 
     private RouteResult<Keys> begin(KeyReplacement replacement) throws UnavailableException {
-        return replacement.isPossible() ? after(replacement.begin(), replacement) : RouteResult.upgradeRequired(node);
+        return after(replacement.begin(), replacement);
     }
 
     private static RouteResult<Keys> after(Decision decision, KeyReplacement replacement) throws UnavailableException {

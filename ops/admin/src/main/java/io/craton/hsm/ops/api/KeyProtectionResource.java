@@ -108,7 +108,7 @@ final class KeyProtectionResource {
                                 Protection.class,
                                 call -> checked(
                                         call.request(),
-                                        it -> ask(node, service -> usable(node, service, it.method()))
+                                        it -> ask(node, service -> usable(service, it.method()))
                                                 .then(_ -> ask(node, service -> protect(service, it, call)))))
                         .describedBy(
                                 call -> checked(call.request(), it -> RouteResult.of(ChangeSummary.of(words(it))))));
@@ -178,10 +178,7 @@ final class KeyProtectionResource {
     }
 
     /** Refuses a method that the cluster or this node cannot use. */
-    static RouteResult<Route.Done> usable(NodeAccess node, KeyProtectionService service, ProtectionMethod method) {
-        if (!service.isPossible()) {
-            return RouteResult.upgradeRequired(node);
-        }
+    static RouteResult<Route.Done> usable(KeyProtectionService service, ProtectionMethod method) {
         Optional<String> obstacle = service.obstacle(method);
         if (obstacle.isPresent()) {
             return RouteResult.refused(

@@ -39,7 +39,7 @@ public interface NodeAccess {
         return Optional.empty();
     }
 
-    /** The approval service; also empty until the cluster's feature level supports approvals. */
+    /** The approval service. */
     Optional<ApprovalService> approvals();
 
     /** The registry of applications. */
@@ -47,7 +47,7 @@ public interface NodeAccess {
         return Optional.empty();
     }
 
-    /** The backups of single tokens; also empty until the cluster's feature level supports them. */
+    /** The backups of single tokens. */
     default Optional<TokenBackups> tokenBackups() {
         return Optional.empty();
     }

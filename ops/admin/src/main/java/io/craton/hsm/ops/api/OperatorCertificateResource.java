@@ -110,9 +110,7 @@ final class OperatorCertificateResource {
             if (service.isEmpty()) {
                 return ServingNode.unavailable();
             }
-            return service.get().certificates().isEnabled()
-                    ? work.with(service.get())
-                    : RouteResult.upgradeRequired(node);
+            return work.with(service.get());
         } catch (UnavailableException | OperatorStateUnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
         }

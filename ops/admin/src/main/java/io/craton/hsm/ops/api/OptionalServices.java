@@ -1,8 +1,6 @@
 package io.craton.hsm.ops.api;
 
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import java.util.function.Function;
@@ -21,12 +19,7 @@ final class OptionalServices {
 
     static <R> RouteResult<R> ofApprovals(NodeAccess node, Function<ApprovalService, RouteResult<R>> next) {
         try {
-            return node.approvals()
-                    .map(next)
-                    .orElseGet(() -> Feature.APPROVALS.isIn(
-                                    new ClusterLevel(node.self().levels().cluster()))
-                            ? ServingNode.unavailable()
-                            : RouteResult.upgradeRequired(node));
+            return node.approvals().map(next).orElseGet(ServingNode::unavailable);
         } catch (OperatorStateUnavailableException e) {
             return RouteResult.refused(ProblemKind.UNAVAILABLE, "Approvals are unavailable: " + e.getMessage() + ".");
         }

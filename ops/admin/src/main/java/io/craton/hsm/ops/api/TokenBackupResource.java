@@ -90,10 +90,8 @@ final class TokenBackupResource {
                 new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download));
     }
 
-    /** The service, if the cluster's level has it. */
     static RouteResult<TokenBackups> service(NodeAccess node) {
-        return ServingNode.admin(
-                node, _ -> node.tokenBackups().map(RouteResult::of).orElseGet(() -> RouteResult.upgradeRequired(node)));
+        return node.tokenBackups().map(RouteResult::of).orElseGet(ServingNode::unavailable);
     }
 
     private static String describe(TokenWords token, TokenBackupRequest request) {

@@ -13,8 +13,6 @@ import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.audit.OperatorTrail;
@@ -30,7 +28,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +52,7 @@ public final class ApprovalService implements AutoCloseable {
     public record ProposedChange(OperatorId requester, AdminOperation operation, int needed, String text) {
         private boolean isFor(ChangeRequest request) {
             return request.requester().equals(requester)
-                    && AdminOperation.named(request.operation()).equals(Optional.of(operation))
+                    && request.operation().equals(operation.id())
                     && ChangeText.parse(request.text())
                             .request()
                             .equals(ChangeText.parse(text).request());
@@ -80,7 +77,6 @@ public final class ApprovalService implements AutoCloseable {
     }
 
     private final ApprovalState state;
-    private final Supplier<ClusterLevel> level;
     private final OperatorTrail trail;
     private final Clock clock;
     private final ApprovalExecutor executor;
@@ -89,10 +85,8 @@ public final class ApprovalService implements AutoCloseable {
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-approvals").factory());
 
-    /** @param level the cluster's feature level */
-    public ApprovalService(ApprovalState state, Supplier<ClusterLevel> level, OperatorTrail trail, Clock clock) {
+    public ApprovalService(ApprovalState state, OperatorTrail trail, Clock clock) {
         this.state = state;
-        this.level = level;
         this.trail = trail;
         this.clock = clock;
         this.executor = new ApprovalExecutor(state, clock, this::pollSoon);
@@ -107,11 +101,6 @@ public final class ApprovalService implements AutoCloseable {
     /** The audit log for changes that {@link #executor} runs. */
     public OperatorTrail trail() {
         return trail;
-    }
-
-    /** Whether the cluster's feature level supports approvals. */
-    public boolean isOpen() {
-        return Feature.APPROVALS.isIn(level.get());
     }
 
     /**
@@ -185,8 +174,7 @@ public final class ApprovalService implements AutoCloseable {
                 HexFormat.of().formatHex(id),
                 ChangeRequest.asked(
                         change.requester(),
-                        // The persisted format, which older nodes also read, allows only letters and digits here.
-                        change.operation().formerId(),
+                        change.operation().id(),
                         change.text(),
                         PasswordVerifier.of(whole, random),
                         change.needed(),
@@ -260,9 +248,7 @@ public final class ApprovalService implements AutoCloseable {
 
     private void trySweep() {
         try {
-            if (isOpen()) {
-                sweep();
-            }
+            sweep();
         } catch (OperatorStateUnavailableException e) {
             LOG.info("cannot check for expired requests, will retry: {}", e.getMessage());
         } catch (RuntimeException e) {
@@ -287,7 +273,7 @@ public final class ApprovalService implements AutoCloseable {
         return Act.of(
                 "ExpireApproval",
                 Act.detail("approval", id),
-                Act.detail("operation", AdminOperation.currentId(request.operation())),
+                Act.detail("operation", request.operation()),
                 Act.detail("operator", request.requester()));
     }
 

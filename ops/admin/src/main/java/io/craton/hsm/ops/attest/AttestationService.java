@@ -18,8 +18,6 @@ import io.craton.hsm.core.attest.StatementVerifier;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemText;
@@ -79,20 +77,14 @@ public final class AttestationService {
     private final AgreedState<AuditTree, AuditTreeEvent> audit;
     private final CryptoModule crypto;
     private final AttestationSigner signer;
-    private final Supplier<ClusterLevel> level;
     private final Issuer issuer;
 
-    public AttestationService(
-            AgreedStates agreed,
-            CryptoModule crypto,
-            ClusterKey clusterKey,
-            Supplier<ClusterLevel> level,
-            Issuer issuer) {
+    public AttestationService(AgreedStates agreed, CryptoModule crypto, ClusterKey clusterKey, Issuer issuer) {
+
         this.state = agreed.state(KIND);
         this.audit = agreed.state(AuditTreeUpdater.KIND);
         this.crypto = crypto;
         this.signer = new AttestationSigner(crypto, clusterKey);
-        this.level = level;
         this.issuer = issuer;
     }
 
@@ -102,14 +94,13 @@ public final class AttestationService {
                 agreed.state(KIND), KIND, keys -> AttestationSigner.reseal(keys, sealer), Replaced::new);
     }
 
-    /** Blank below the feature's level. */
     public AttestationKeys keys() throws UnavailableException {
-        return Feature.KEY_ATTESTATION.isIn(level.get()) ? state.read(TIMEOUT) : AttestationKeys.BLANK;
+        return state.read(TIMEOUT);
     }
 
     /** The PEM chain of the active key, or an empty text. For polling: it costs no message while nothing changes. */
     public String followChain(Duration timeout) throws UnavailableException {
-        return Feature.KEY_ATTESTATION.isIn(level.get()) ? state.follow(timeout).chain() : "";
+        return state.follow(timeout).chain();
     }
 
     public Instant now() {
@@ -122,7 +113,6 @@ public final class AttestationService {
 
     /** A certificate request in PEM for the next key, which is generated unless one is waiting already. */
     public String request(X500Principal subject) throws AttestationException, UnavailableException {
-        requireLevel();
         Key fresh = signer.generate();
         Key next = state.change(
                 TIMEOUT,
@@ -137,7 +127,6 @@ public final class AttestationService {
 
     /** Returns the key that a chain certifies, if a statement under this chain would be valid. Changes nothing. */
     public Key check(List<X509Certificate> chain) throws AttestationException, UnavailableException {
-        requireLevel();
         AttestationKeys keys = state.read(TIMEOUT);
         Octets certified = Octets.wrap(chain.getFirst().getPublicKey().getEncoded());
         Key key = Stream.concat(keys.pending().stream(), keys.active().stream())
@@ -184,7 +173,6 @@ public final class AttestationService {
 
     /** Replaces both keys with a new one that certifies itself. */
     public void selfSign(X500Principal subject) throws AttestationException, UnavailableException {
-        requireLevel();
         Key key = signer.generate();
         Instant now = now();
         byte[] toBeSigned = new CertificateWriter(
@@ -220,7 +208,6 @@ public final class AttestationService {
      */
     public Statement sign(String type, Optional<Octets> publicKey, ObjectNode more)
             throws AttestationException, UnavailableException {
-        requireLevel();
         AttestationKeys keys = state.read(TIMEOUT);
         Key key = keys.active()
                 .orElseThrow(
@@ -292,12 +279,5 @@ public final class AttestationService {
 
     private BigInteger serial() {
         return CertificateWriter.serial(crypto::random);
-    }
-
-    private void requireLevel() throws AttestationException {
-        if (!Feature.KEY_ATTESTATION.isIn(level.get())) {
-            throw new AttestationException(
-                    "attestation is not available: " + level.get().advice());
-        }
     }
 }

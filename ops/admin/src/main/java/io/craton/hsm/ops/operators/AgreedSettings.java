@@ -8,15 +8,10 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.OperatorSettings.Replaced;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.keyring.AgreedJournal;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The operator settings as the cluster agrees on them. Thread-safe. */
@@ -44,23 +39,15 @@ public final class AgreedSettings implements SettingsStore {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
     private final AgreedState<OperatorSettings, Replaced> state;
-    private final AgreedState<ClusterLevel, ?> agreedLevel;
-    private final Supplier<ClusterLevel> knownLevel;
 
-    public AgreedSettings(AgreedStates agreed, Supplier<ClusterLevel> knownLevel) {
+    public AgreedSettings(AgreedStates agreed) {
         this.state = agreed.state(KIND);
-        this.agreedLevel = agreed.state(ClusterUpgrade.KIND);
-        this.knownLevel = knownLevel;
     }
 
     @Override
-    public Optional<OperatorSettings> recent() {
+    public OperatorSettings recent() {
         try {
-            // A node that has just joined, or missed the upgrade, must not apply its own file until it learns the
-            // level.
-            boolean enabled = Feature.OPERATOR_SETTINGS.isIn(knownLevel.get())
-                    || Feature.OPERATOR_SETTINGS.isIn(agreedLevel.follow(READ_TIMEOUT));
-            return enabled ? Optional.of(state.follow(READ_TIMEOUT)) : Optional.empty();
+            return state.follow(READ_TIMEOUT);
         } catch (AgreedState.UnavailableException e) {
             throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
         }

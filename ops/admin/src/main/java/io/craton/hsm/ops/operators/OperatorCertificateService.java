@@ -9,12 +9,9 @@ import io.craton.hsm.auth.certificate.CertificateCodec;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.ops.keyring.AgreedJournal;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -22,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,19 +56,10 @@ public final class OperatorCertificateService {
     /** After a failed read, requests use the last known registry for this long, and do not wait. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-    private record Source(AgreedStates agreed, Supplier<ClusterLevel> knownLevel) {
-        /** A node that has just joined, or has missed the upgrade, does not know the level yet. */
-        boolean isEnabled() throws UnavailableException {
-            return Feature.OPERATOR_CERTIFICATES.isIn(knownLevel.get())
-                    || Feature.OPERATOR_CERTIFICATES.isIn(
-                            agreed.state(ClusterUpgrade.KIND).follow(READ_TIMEOUT));
-        }
-    }
-
     private final Path copy;
 
     /** Null while the node starts or rejoins the cluster. */
-    private volatile @Nullable Source source;
+    private volatile @Nullable AgreedState<CertificateRegistry, CertificateEvent> source;
 
     private volatile CertificateRegistry known;
     private volatile long retryNanos = System.nanoTime();
@@ -100,9 +87,8 @@ public final class OperatorCertificateService {
      * @param subscribe registers a listener for the changes that the local replica of meta applies, and returns the
      *     action that removes it
      */
-    public Following follow(
-            AgreedStates agreed, Supplier<ClusterLevel> knownLevel, Function<Runnable, Runnable> subscribe) {
-        Source followed = new Source(agreed, knownLevel);
+    public Following follow(AgreedStates agreed, Function<Runnable, Runnable> subscribe) {
+        AgreedState<CertificateRegistry, CertificateEvent> followed = agreed.state(KIND);
         source = followed;
         Semaphore changes = new Semaphore(1);
         Thread reader = Thread.ofPlatform()
@@ -117,7 +103,7 @@ public final class OperatorCertificateService {
         };
     }
 
-    private void readAfterChanges(Source followed, Semaphore changes) {
+    private void readAfterChanges(AgreedState<CertificateRegistry, CertificateEvent> followed, Semaphore changes) {
         try {
             while (true) {
                 changes.acquire();
@@ -133,11 +119,9 @@ public final class OperatorCertificateService {
         }
     }
 
-    private boolean refresh(Source followed) {
+    private boolean refresh(AgreedState<CertificateRegistry, CertificateEvent> followed) {
         try {
-            if (followed.isEnabled()) {
-                adopt(followed.agreed().state(KIND).follow(READ_TIMEOUT));
-            }
+            adopt(followed.follow(READ_TIMEOUT));
             return true;
         } catch (UnavailableException e) {
             LOG.debug("cannot read the operator certificates: {}", e.getMessage());
@@ -166,7 +150,7 @@ public final class OperatorCertificateService {
 
     /** The registry in force. Blocks briefly if the cluster's state has changed. */
     public CertificateRegistry current() {
-        Source followed = source;
+        AgreedState<CertificateRegistry, CertificateEvent> followed = source;
         if (followed != null && System.nanoTime() - retryNanos >= 0) {
             refresh(followed);
         }
@@ -175,9 +159,9 @@ public final class OperatorCertificateService {
 
     /** The registry with every acknowledged change, even if this node's replica lags or was cut off. */
     public CertificateRegistry latest() throws UnavailableException {
-        Source followed = source;
-        if (followed != null && followed.isEnabled()) {
-            adopt(followed.agreed().state(KIND).refresh(CHANGE_TIMEOUT));
+        AgreedState<CertificateRegistry, CertificateEvent> followed = source;
+        if (followed != null) {
+            adopt(followed.refresh(CHANGE_TIMEOUT));
         }
         return known;
     }
@@ -189,11 +173,9 @@ public final class OperatorCertificateService {
      * @throws OperatorStateUnavailableException if the registry is replicated and cannot be read
      */
     public CertificateRegistry fence() {
-        Source followed = source;
+        AgreedState<CertificateRegistry, CertificateEvent> followed = source;
         try {
-            return followed != null && followed.isEnabled()
-                    ? followed.agreed().state(KIND).fence(CHANGE_TIMEOUT, _ -> new CertificateEvent.Renewed())
-                    : known;
+            return followed != null ? followed.fence(CHANGE_TIMEOUT, _ -> new CertificateEvent.Renewed()) : known;
         } catch (UnavailableException e) {
             throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
         }
@@ -207,23 +189,17 @@ public final class OperatorCertificateService {
                 .isPresent();
     }
 
-    /** Whether the cluster's feature level supports changes. */
-    public boolean isEnabled() throws UnavailableException {
-        return following().isEnabled();
-    }
-
-    /** Commits a change, which is in force on this node when this returns. Requires {@link #isEnabled}. */
+    /** Commits a change, which is in force on this node when this returns. */
     public <A> A change(Function<CertificateRegistry, AgreedState.Change<CertificateEvent, A>> decide)
             throws UnavailableException {
-        AgreedState<CertificateRegistry, CertificateEvent> state =
-                following().agreed().state(KIND);
+        AgreedState<CertificateRegistry, CertificateEvent> state = following();
         A answer = state.change(CHANGE_TIMEOUT, decide);
         adopt(state.read(CHANGE_TIMEOUT));
         return answer;
     }
 
-    private Source following() throws UnavailableException {
-        Source followed = source;
+    private AgreedState<CertificateRegistry, CertificateEvent> following() throws UnavailableException {
+        AgreedState<CertificateRegistry, CertificateEvent> followed = source;
         if (followed == null) {
             throw new UnavailableException("this node is starting or rejoining the cluster");
         }

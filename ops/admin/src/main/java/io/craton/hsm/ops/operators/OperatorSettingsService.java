@@ -6,7 +6,6 @@ import io.craton.hsm.auth.settings.OperatorSettingsCodec;
 import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.audit.OperatorTrail;
@@ -97,9 +96,7 @@ public final class OperatorSettingsService {
         SettingsStore agreed = store;
         if (agreed != null && System.nanoTime() - retryNanos >= 0) {
             try {
-                agreed.recent()
-                        .map(recent -> recent.revision() == 0 ? importFile(agreed) : recent)
-                        .ifPresent(this::adopt);
+                adopt(recentOrImported(agreed));
             } catch (OperatorStateUnavailableException e) {
                 LOG.debug("cannot read the operator settings: {}", e.getMessage());
                 retryNanos = System.nanoTime() + RETRY_DELAY.toNanos();
@@ -144,6 +141,11 @@ public final class OperatorSettingsService {
     /** The settings that this node read last. Does not block. */
     public AccessRules lastKnown() {
         return rules;
+    }
+
+    private OperatorSettings recentOrImported(SettingsStore agreed) {
+        OperatorSettings recent = agreed.recent();
+        return recent.revision() == 0 ? importFile(agreed) : recent;
     }
 
     private OperatorSettings importFile(SettingsStore agreed) {
@@ -214,13 +216,7 @@ public final class OperatorSettingsService {
      */
     public boolean change(UnaryOperator<OperatorSettings> edit) {
         SettingsStore agreed = requireStore();
-        OperatorSettings recent = agreed.recent()
-                .orElseThrow(() -> unavailable(
-                        "the configuration files still apply. If this node is starting or joining, try again"
-                                + " when it serves. If the cluster is below feature level "
-                                + Feature.OPERATOR_SETTINGS.level()
-                                + ", run 'craton-admin cluster upgrade'"));
-        if (recent.revision() == 0) {
+        if (agreed.recent().revision() == 0) {
             adopt(importFile(agreed));
         }
         AtomicBoolean changed = new AtomicBoolean();

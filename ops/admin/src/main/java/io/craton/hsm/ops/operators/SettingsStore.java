@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.operators;
 
 import io.craton.hsm.auth.settings.OperatorSettings;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -9,10 +8,10 @@ import java.util.function.UnaryOperator;
  * io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException} if no majority answers. Thread-safe.
  */
 public interface SettingsStore {
-    /** The settings as of this node's replica, usually without asking another node. Empty if the cluster's level is too low. */
-    Optional<OperatorSettings> recent();
+    /** The settings as of this node's replica, usually without asking another node. */
+    OperatorSettings recent();
 
-    /** The settings with every change that any node has acknowledged. Call this only if {@link #recent} has any. */
+    /** The settings with every change that any node has acknowledged. */
     OperatorSettings latest();
 
     /**

@@ -46,15 +46,6 @@ class AdminOperationTest {
 
             | ID | After the last approval |
             |---|---|
-            %s
-            ## Former IDs
-
-            Earlier builds derived IDs from the method and path. A node rejects a former ID in its configuration
-            file and names the new one. Old audit records keep the former ID; a search for either ID finds both.
-            The table also covers newer operations, because stored approval requests use this form.
-
-            | Former ID | ID |
-            |---|---|
             %s""";
 
     @Test
@@ -62,7 +53,6 @@ class AdminOperationTest {
         for (AdminOperation operation : ALL) {
             assertThat(operation.id()).matches("[a-z-]+\\.[a-z-]+");
             assertThat(AdminOperation.named(operation.id())).contains(operation);
-            assertThat(AdminOperation.named(operation.formerId())).contains(operation);
         }
         assertThat(AdminOperation.named("node")).isEmpty();
     }
@@ -84,10 +74,7 @@ class AdminOperationTest {
     void theReferencePageListsEveryOperation() {
         Golden.verify(
                 Repository.resolve("docs/reference/operations.md"),
-                PAGE.formatted(
-                        each(AdminOperationTest::entry),
-                        each(AdminOperationTest::approvalRow),
-                        each(it -> "| `%s` | `%s` |\n".formatted(it.formerId(), it.id()))));
+                PAGE.formatted(each(AdminOperationTest::entry), each(AdminOperationTest::approvalRow)));
     }
 
     @Test

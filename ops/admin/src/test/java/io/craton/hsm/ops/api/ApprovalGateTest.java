@@ -13,8 +13,6 @@ import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Route.Done;
@@ -41,11 +39,9 @@ class ApprovalGateTest {
     record Init(String label, Pin soPin) {}
 
     private final Fixture fixture = new Fixture();
-    private final ApprovalService service = new ApprovalService(
-            new InMemoryApprovalState(),
-            () -> new ClusterLevel(Feature.APPROVALS.level()),
-            new MemoryTrail().operators(),
-            Clock.systemUTC());
+    private final ApprovalService service =
+            new ApprovalService(new InMemoryApprovalState(), new MemoryTrail().operators(), Clock.systemUTC());
+
     private final ApprovalGate gate = new ApprovalGate(
             Map.of(AdminOperation.TOKEN_INIT, 2, AdminOperation.OBJECT_DESTROY, 2), fixture, fixture.sessions);
     private final List<String> done = new ArrayList<>();
@@ -249,7 +245,7 @@ class ApprovalGateTest {
     void refusesUnreadableAndUnstorableRequests() {
         assertRefused(init(ANNE, "x".repeat(ApprovalLimits.MAX_TEXT_CHARS), "1234"), 413, null);
         fixture.approvals = Optional.empty();
-        assertRefused(init(ANNE, "x", "1234"), 409, null);
+        assertRefused(init(ANNE, "x", "1234"), 503, null);
         assertThat(done).isEmpty();
     }
 }

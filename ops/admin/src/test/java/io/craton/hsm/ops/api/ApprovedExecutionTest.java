@@ -29,8 +29,6 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.approvals.ApprovalExecutor;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -437,11 +435,8 @@ class ApprovedExecutionTest {
     /** A node on which draining requires two approvals. */
     private final class Node implements AutoCloseable {
         final MemoryTrail trail = new MemoryTrail();
-        final ApprovalService service = new ApprovalService(
-                new TamperedState(),
-                () -> new ClusterLevel(Feature.APPROVALS.level()),
-                trail.operators(),
-                Clock.systemUTC());
+        final ApprovalService service = new ApprovalService(new TamperedState(), trail.operators(), Clock.systemUTC());
+
         private final NodeAccess access;
         private final TokenSessions sessions = new TokenSessions(FakeNode.AWAY);
         private final OperatorSignInService signIn;

@@ -11,8 +11,6 @@ import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.MerkleHash;
 import io.craton.hsm.core.audit.NoteSigner;
-import io.craton.hsm.core.feature.BuildLevel;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
@@ -29,7 +27,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The real attestation service on an in-memory journal, with an audit log that has one signed checkpoint. */
 final class AttestationFixture implements AutoCloseable {
-    final AtomicReference<ClusterLevel> level = new AtomicReference<>(new ClusterLevel(BuildLevel.get()));
     final AtomicReference<Duration> clockOffset = new AtomicReference<>(Duration.ZERO);
     final ClusterKey clusterKey = ClusterKey.of(new byte[ClusterKey.BYTES]);
     final AgreedCluster cluster;
@@ -44,7 +41,6 @@ final class AttestationFixture implements AutoCloseable {
                 states,
                 crypto,
                 clusterKey,
-                level::get,
                 new AttestationService.Issuer(
                         "test",
                         "n1",
@@ -64,7 +60,6 @@ final class AttestationFixture implements AutoCloseable {
 
     /** Forgets both keys, and undoes what a test has changed. */
     void reset() throws UnavailableException {
-        level.set(new ClusterLevel(BuildLevel.get()));
         clockOffset.set(Duration.ZERO);
         cluster.node("n1")
                 .states()

@@ -17,8 +17,6 @@ import io.craton.hsm.core.attest.StatementFormat;
 import io.craton.hsm.core.attest.StatementVerifier;
 import io.craton.hsm.core.attest.TransferFile;
 import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -289,20 +287,13 @@ class AttestationTest {
     }
 
     @Test
-    void signsNothingWithoutALevelAKeyOrAValidCertificate() throws Exception {
+    void signsNothingWithoutAKeyOrAValidCertificate() throws Exception {
         String key = keys.generate("ec", "signing");
         assertThat(refusal(attest(key))).contains("no attestation key");
 
         selfSign();
         attestation.clockOffset.set(Duration.ofDays(4_000));
         assertThat(refusal(attest(key))).contains("expired");
-
-        attestation.level.set(new ClusterLevel(Feature.KEY_ATTESTATION.level() - 1));
-        assertThat(refusal(attest(key))).contains("cluster upgrade");
-        assertThatThrownBy(() -> attestation.service.request(SIGNER)).hasMessageContaining("cluster upgrade");
-
-        attestation.level.set(ClusterLevel.NONE);
-        assertThat(refusal(attest(key))).contains("starting or joining").doesNotContain("upgrade");
     }
 
     @Test

@@ -20,8 +20,6 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.ops.config.NodeFiles;
@@ -32,7 +30,6 @@ import io.craton.hsm.ops.operators.HandshakeTrust;
 import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.operators.OperatorCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -63,7 +60,6 @@ class OperatorCertificateTest {
     Path directory;
 
     private final MemorySettings store = new MemorySettings();
-    private volatile int level = Feature.OPERATOR_CERTIFICATES.level();
     private TestAuthority authority;
     private NodeFiles files;
     private SettingsNode node;
@@ -71,7 +67,7 @@ class OperatorCertificateTest {
 
     @BeforeAll
     static void startCluster(@TempDir Path folder) {
-        cluster = new AgreedCluster(folder, List.of(ClusterUpgrade.KIND, OperatorCertificateService.KIND));
+        cluster = new AgreedCluster(folder, List.of(OperatorCertificateService.KIND));
     }
 
     @AfterAll
@@ -95,7 +91,7 @@ class OperatorCertificateTest {
     }
 
     private Following follow(OperatorCertificateService service, String name) {
-        return service.follow(cluster.node(name).states(), () -> new ClusterLevel(level), _ -> () -> {});
+        return service.follow(cluster.node(name).states(), _ -> () -> {});
     }
 
     @AfterEach
@@ -375,17 +371,6 @@ class OperatorCertificateTest {
         Path withKey = selfSigned("/CN=x/OU=viewers");
         Files.writeString(withKey, Files.readString(withKey) + Files.readString(directory.resolve("last.key")));
         assertStatus(400, enrol(olga(), "x", withKey));
-    }
-
-    @Test
-    void asksForAnUpgradeBelowItsFeatureLevel() throws Exception {
-        level--;
-
-        assertThat(enrol(olga(), "early", selfSigned("/CN=early/OU=viewers")).toString())
-                .contains("cluster upgrade");
-        assertThat(node.post(olga(), OPERATOR_CERTIFICATE_REVOKE, "{'name':'early'}")
-                        .toString())
-                .contains("cluster upgrade");
     }
 
     @Test

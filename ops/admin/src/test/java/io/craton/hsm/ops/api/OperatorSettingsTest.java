@@ -477,13 +477,4 @@ class OperatorSettingsTest {
         refused(node.post(olga, AdminOperation.OPERATOR_UNLOCK, subject), 403, "security-officer");
         refused(node.post(anne(), AdminOperation.OPERATOR_UNLOCK, subject), 202, "");
     }
-
-    @Test
-    void usesTheFileUntilTheClusterIsUpgraded() {
-        store.upgraded = false;
-        assertThat(olga().operator().roles()).containsOnly(Role.SECURITY_OFFICER);
-        refused(node.post(olga(), ROLE_REVOKE, roles("group", "ou=approvers", "operator")), 503, "cluster upgrade");
-        store.upgraded = true;
-        assertThat(node.settings.current().revision()).isEqualTo(OperatorSettings.IMPORTED);
-    }
 }

@@ -1,25 +1,20 @@
 package io.craton.hsm.ops.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.Peer;
-import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
-import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
@@ -31,8 +26,6 @@ import io.craton.hsm.ops.api.RegistryResource.NewApplication;
 import io.craton.hsm.ops.api.RegistryResource.RegisteredApplications;
 import io.craton.hsm.ops.api.Route.Nothing;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.applications.ImportCheck;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -62,21 +55,10 @@ class RegistryResourceTest {
         fixture.applications = Optional.of(first);
     }
 
-    /** Also checks the time before the upgrade, which a cluster has only once. */
     @BeforeAll
-    static void upgrade(@TempDir Path folder) throws UnavailableException {
-        cluster = new AgreedCluster(folder, List.of(ClusterUpgrade.KIND, ApplicationService.KIND));
+    static void startBoth(@TempDir Path folder) {
+        cluster = new AgreedCluster(folder, List.of(ApplicationService.KIND));
         first = start("n1", "listed");
-        raiseTo(Feature.APPLICATION_REGISTRY.level() - 1);
-        assertThat(first.change(new ApplicationCommand.Revoke("listed"), "anne"))
-                .isInstanceOfSatisfying(
-                        ApplicationService.Result.Refused.class,
-                        it -> assertThat(it.refusal().message()).contains("cluster upgrade"));
-        assertThat(first.read().find("listed")).isPresent();
-        assertThat(cluster.node("n1").states().state(ApplicationService.KIND).read(PATIENCE))
-                .isEqualTo(ApplicationRegistry.BLANK);
-
-        raiseTo(Feature.APPLICATION_REGISTRY.level());
         await().atMost(PATIENCE).until(() -> first.current().isImported());
         second = start("n2", "ignored");
         await().atMost(PATIENCE).ignoreExceptions().until(() -> second.read().isImported());
@@ -95,14 +77,6 @@ class RegistryResourceTest {
                 },
                 _ -> {},
                 Clock.systemUTC());
-    }
-
-    private static void raiseTo(int level) throws UnavailableException {
-        cluster.node("n1")
-                .states()
-                .state(ClusterUpgrade.KIND)
-                .change(PATIENCE, _ -> new Change<>(List.of(new ClusterLevel.Raised(level)), true));
-        LISTENERS.forEach(Runnable::run);
     }
 
     @Test
@@ -168,27 +142,6 @@ class RegistryResourceTest {
                 .stream()
                 .map(ApplicationEntry::name)
                 .toList();
-    }
-
-    @Test
-    void differentFilesPreventOnlyTheUpgradeThatWouldImportOne() {
-        List<Application> listed = List.of(new Application("web", Set.of("www"), Set.of(), SlotSet.ALL));
-        ImportCheck check = new ImportCheck(cluster.node("n1").system(), listed);
-        var _ = new ImportCheck(cluster.node("n2").system(), List.of());
-        int level = Feature.APPLICATION_REGISTRY.level();
-        List<String> nodes = List.of("n1", "n2");
-
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(check.obstacle(new ClusterLevel(level - 1), new ClusterLevel(level), nodes))
-                                .get(STRING)
-                                .startsWith("gateway.applications on n2 differs from that on n1"));
-        assertThat(check.obstacle(new ClusterLevel(level - 1), new ClusterLevel(level), List.of("n1")))
-                .isEmpty();
-        assertThat(check.obstacle(new ClusterLevel(level - 2), new ClusterLevel(level - 1), nodes))
-                .isEmpty();
-        assertThat(check.obstacle(new ClusterLevel(level), new ClusterLevel(level + 1), nodes))
-                .isEmpty();
     }
 
     @Test

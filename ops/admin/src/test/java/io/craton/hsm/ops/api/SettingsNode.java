@@ -6,8 +6,6 @@ import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -51,11 +49,8 @@ final class SettingsNode implements AutoCloseable {
         settings = new OperatorSettingsService(configuration, key, trail.operators());
         signIn = OperatorSignInService.open(
                 configuration, settings, store, new LocalOperators(), key, trail.operators());
-        approvals = new ApprovalService(
-                new InMemoryApprovalState(),
-                () -> new ClusterLevel(Feature.APPROVALS.level()),
-                trail.operators(),
-                Clock.systemUTC());
+        approvals = new ApprovalService(new InMemoryApprovalState(), trail.operators(), Clock.systemUTC());
+
         certificates = CertificateProvider.of(configuration.admin().orElseThrow(), settings);
         routes = Api.routes(
                 configuration,

@@ -18,7 +18,6 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.codec.AttributesCodec;
@@ -54,7 +53,6 @@ import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
@@ -409,21 +407,13 @@ class TokenBackupTest {
         done(restore(file(done(backUp(WITH_PASSPHRASE))), SECOND, Map.of("passphrase", PASSPHRASE, "dryRun", true)));
     }
 
-    /** The sample comes from a cluster with another key. BackupsIT restores the one with a passphrase. */
     @Test
-    void restoresTheSampleOfVersion1() throws IOException {
-        Path samples = Repository.resolve("ops/cluster/src/test/resources/backups");
-        String shares = Files.readString(samples.resolve("token-1-shares.txt")).strip();
+    void refusesABackupOfAnEarlierFormat() {
+        byte[] earlier = file(done(backUp(WITH_PASSPHRASE)));
+        earlier["CRATONBK".length()] = 1;
 
-        done(restore(
-                Files.readAllBytes(samples.resolve("token-1-shares.token")),
-                SECOND,
-                Map.of("shares", shares, "label", "sample")));
-
-        User user = new User(SECOND);
-        value(user.sign("signing"));
-        assertThat(user.sign("limited")).isEqualTo(Outcome.refused(Fault.KEY_EXHAUSTED));
-        assertThat(user.versions()).hasSize(2);
+        assertThat(restore(earlier, SECOND, Map.of("passphrase", PASSPHRASE)).toString())
+                .contains("has format 1, but this build reads only format 2");
     }
 
     @Test

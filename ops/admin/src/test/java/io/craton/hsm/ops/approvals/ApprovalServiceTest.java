@@ -10,8 +10,6 @@ import io.craton.hsm.auth.signin.TestClock;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
 import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
@@ -31,9 +29,8 @@ class ApprovalServiceTest {
     private final InMemoryApprovalState state = new InMemoryApprovalState();
     private final TestClock clock = new TestClock();
     private final MemoryTrail trail = new MemoryTrail();
-    private ClusterLevel level = new ClusterLevel(Feature.APPROVALS.level());
-    private final ApprovalService here = new ApprovalService(state, () -> level, trail.operators(), clock);
-    private final ApprovalService there = new ApprovalService(state, () -> level, trail.operators(), clock);
+    private final ApprovalService here = new ApprovalService(state, trail.operators(), clock);
+    private final ApprovalService there = new ApprovalService(state, trail.operators(), clock);
 
     @AfterEach
     void close() {
@@ -79,7 +76,7 @@ class ApprovalServiceTest {
 
     @Test
     void storesTheOperationUnderTheNameThatOlderNodesKnow() {
-        assertThat(waits(ask(here, "all", "a")).request().operation()).isEqualTo("postSlotsSlotToken");
+        assertThat(waits(ask(here, "all", "a")).request().operation()).isEqualTo("token.init");
     }
 
     @Test
@@ -126,12 +123,5 @@ class ApprovalServiceTest {
         here.sweep();
         assertThat(here.find(stored.id())).isEqualTo(Optional.empty());
         assertThat(trail.entries).hasSize(1);
-    }
-
-    @Test
-    void isDisabledUntilEveryNodeCanReadPendingRequests() {
-        assertThat(here.isOpen()).isTrue();
-        level = new ClusterLevel(Feature.APPROVALS.level() - 1);
-        assertThat(here.isOpen()).isFalse();
     }
 }

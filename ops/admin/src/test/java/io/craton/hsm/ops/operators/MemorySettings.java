@@ -4,13 +4,11 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The replicated operator settings in memory. Every change passes through the persisted format. */
 public final class MemorySettings implements SettingsStore {
-    public volatile boolean upgraded = true;
     public volatile boolean hasMajority = true;
     /** While set, the local replica stays at these settings. */
     public volatile @Nullable OperatorSettings lagging;
@@ -22,16 +20,17 @@ public final class MemorySettings implements SettingsStore {
     private long version;
 
     @Override
-    public synchronized Optional<OperatorSettings> recent() {
+    public synchronized OperatorSettings recent() {
         if (!hasMajority) {
             throw new OperatorStateUnavailableException("no majority of nodes answers", new IllegalStateException());
         }
-        return Optional.of(Objects.requireNonNullElse(lagging, settings)).filter(_ -> upgraded);
+        return Objects.requireNonNullElse(lagging, settings);
     }
 
     @Override
     public synchronized OperatorSettings latest() {
-        return recent().map(_ -> settings).orElseThrow();
+        var _ = recent();
+        return settings;
     }
 
     @Override

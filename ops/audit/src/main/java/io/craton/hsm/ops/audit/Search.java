@@ -102,9 +102,7 @@ public record Search(
 
     /** Whether the actor, operation and result match. */
     boolean matchesContent(AuditRecord record) {
-        return (operation == null
-                        || AdminOperation.currentId(operation)
-                                .equalsIgnoreCase(AdminOperation.currentId(record.operation())))
+        return (operation == null || operation.equalsIgnoreCase(record.operation()))
                 && (result == null
                         || result.equalsIgnoreCase(record.result())
                         || result.equalsIgnoreCase("refused") && !record.succeeded())
@@ -116,9 +114,7 @@ public record Search(
 
     /** Searches of a live log hide permitted reads of the log, unless the filter asks for that operation. */
     boolean hides(AuditRecord record) {
-        return operation == null
-                && !record.result().equals("NOT_ALLOWED")
-                && LOG_READS.contains(AdminOperation.currentId(record.operation()));
+        return operation == null && !record.result().equals("NOT_ALLOWED") && LOG_READS.contains(record.operation());
     }
 
     private static boolean isByApplication(AuditRecord record, String application) {

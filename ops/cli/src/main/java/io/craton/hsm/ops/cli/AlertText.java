@@ -19,8 +19,7 @@ final class AlertText {
     static String summary(JsonNode response) {
         JsonNode alerts = response.path("alerts");
         if (alerts.isEmpty()) {
-            // A node of an older build does not report alerts.
-            return alerts.isMissingNode() ? "" : isDegraded(response) ? PENDING : NONE;
+            return isDegraded(response) ? PENDING : NONE;
         }
         TextTable table = new TextTable("SEVERITY", "ALERT", "SUBJECT", "SINCE");
         alerts.forEach(alert ->

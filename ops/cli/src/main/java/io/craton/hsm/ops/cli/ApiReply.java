@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.Set;
 
 /** A response of the administration API. */
 final class ApiReply {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final String endpoint;
     private final int status;
     private final byte[] body;
@@ -57,7 +60,7 @@ final class ApiReply {
     /** The JSON document of a response with any status. */
     JsonNode json() throws CliException {
         try {
-            return body.length == 0 ? JsonNodeFactory.instance.objectNode() : JsonTree.parse(body);
+            return body.length == 0 ? JsonNodeFactory.instance.objectNode() : JSON.readValue(body, JsonNode.class);
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,

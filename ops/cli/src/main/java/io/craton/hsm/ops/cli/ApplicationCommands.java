@@ -152,8 +152,7 @@ final class ApplicationCommands {
                     + (query.isEmpty() ? "" : "?" + String.join("&", query)));
             print(list, () -> ApplicationText.table(list));
             if (!list.path("replicated").asBoolean()) {
-                note(
-                        "These are the entries of this node's configuration file. Unless the node is starting or joining, run 'craton-admin cluster upgrade' to manage applications at runtime.");
+                note("These are the entries of this node's configuration file. The cluster has not imported them yet.");
             }
             return ExitCode.OK;
         }

@@ -24,9 +24,8 @@ final class ApprovalCommands {
 
     private ApprovalCommands() {}
 
-    /** Nodes of an older build send no description. */
     private static String change(JsonNode approval) {
-        return approval.path("description").asText(approval.path("request").asText());
+        return approval.path("description").asText();
     }
 
     @Command(

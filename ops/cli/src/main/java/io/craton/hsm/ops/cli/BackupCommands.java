@@ -116,9 +116,8 @@ final class BackupCommands {
         private static String heading(JsonNode list) {
             JsonNode schedule = list.path("schedule");
             long seconds = schedule.path("intervalSeconds").asLong();
-            String next = schedule.has("next")
-                    ? "next at " + schedule.path("next").asText()
-                    : "starts after 'craton-admin cluster upgrade'";
+            String next =
+                    schedule.has("next") ? "next at " + schedule.path("next").asText() : "starts when this node serves";
             return Stream.of(
                             "Destination: " + list.path("destination").asText() + " (node "
                                     + list.path("node").asText() + ")",

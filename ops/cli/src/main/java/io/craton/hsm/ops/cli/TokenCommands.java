@@ -247,7 +247,6 @@ final class TokenCommands {
 
     @Command(
             name = "delete",
-            aliases = "blank",
             description = {
                 "Delete a token with all its keys, and remove its slot from the grants of applications. No PIN is required,"
                         + " but another operator must approve it.",

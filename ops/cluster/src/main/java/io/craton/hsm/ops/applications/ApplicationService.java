@@ -18,12 +18,10 @@ import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.gateway.AdmissionControl;
 import io.craton.hsm.gateway.Application;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -95,8 +93,7 @@ public final class ApplicationService implements AutoCloseable {
             Clock clock) {
         this.state = agreed.state(KIND);
         this.clock = clock;
-        RegistrySource registry =
-                new RegistrySource(state, agreed.state(ClusterUpgrade.KIND), configured, consensus.self(), clock);
+        RegistrySource registry = new RegistrySource(state, configured, consensus.self(), clock);
         this.source = registry;
         this.follower = new RegistryFollower(
                 () -> registry.read(TIMEOUT), registry.local(consensus), () -> isCutOff(consensus), refused);
@@ -141,9 +138,8 @@ public final class ApplicationService implements AutoCloseable {
                 ? ApplicationMachine.decide(registry, command, author)
                 : new Decision.Refused(
                         ApplicationMachine.Reason.CONFLICT,
-                        "Applications are still read from the configuration files. If this node is starting or joining, try"
-                                + " again when it serves. If the cluster is below feature level "
-                                + Feature.APPLICATION_REGISTRY.level() + ", run 'craton-admin cluster upgrade'.");
+                        "Applications are still read from the configuration file, because gateway.applications is too large to be"
+                                + " imported. Shorten it and restart this node.");
     }
 
     /** Commits a change, and waits until every node has put it into effect or has had the time to. */

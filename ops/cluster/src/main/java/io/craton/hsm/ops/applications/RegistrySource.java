@@ -11,8 +11,6 @@ import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.gateway.Application;
 import io.craton.hsm.raft.GroupId;
 import java.time.Clock;
@@ -23,15 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the applications that are valid in the cluster: those of the configuration file until the cluster level enables
- * the registry, and those of the registry afterwards. The first node to see that level imports its file. Thread-safe.
+ * Reads the applications that are valid in the cluster. In a new cluster, the first node to read them imports its
+ * configuration file into the registry. Thread-safe.
  */
 final class RegistrySource {
     private static final String AUTHOR = "configuration file";
     private static final Logger LOG = LoggerFactory.getLogger(RegistrySource.class);
 
     private final AgreedState<ApplicationRegistry, ApplicationEvent> state;
-    private final AgreedState<ClusterLevel, ClusterLevel.Raised> level;
     private final List<Application> configured;
     private final String node;
     private final Clock clock;
@@ -40,16 +37,13 @@ final class RegistrySource {
     private final ApplicationRegistry file;
 
     private final AtomicBoolean isFileReported = new AtomicBoolean();
-    private volatile boolean isEnabled;
 
     RegistrySource(
             AgreedState<ApplicationRegistry, ApplicationEvent> state,
-            AgreedState<ClusterLevel, ClusterLevel.Raised> level,
             List<Application> configured,
             String node,
             Clock clock) {
         this.state = state;
-        this.level = level;
         this.configured = configured;
         this.node = node;
         this.clock = clock;
@@ -57,7 +51,7 @@ final class RegistrySource {
     }
 
     /** The entries of a file and their digest, with revision 0. */
-    static ApplicationRegistry of(List<Application> configured) {
+    private static ApplicationRegistry of(List<Application> configured) {
         ApplicationRegistry entries = new ApplicationRegistry(
                 0, Application.imported(configured, new Author(AUTHOR, 0)), ApplicationRegistry.BLANK.fileDigest());
         return new ApplicationRegistry(
@@ -80,15 +74,8 @@ final class RegistrySource {
         }
     }
 
-    /**
-     * Includes every change that was acknowledged before the call. The level is read from the leader too: a node that has
-     * not learned it yet must not serve from its file.
-     */
+    /** Includes every change that was acknowledged before the call. */
     ApplicationRegistry read(Duration timeout) throws UnavailableException {
-        if (!isEnabled && !Feature.APPLICATION_REGISTRY.isIn(level.read(timeout))) {
-            return file;
-        }
-        isEnabled = true;
         ApplicationRegistry registry = state.refresh(timeout);
         if (!registry.isImported()) {
             return importFile(timeout);

@@ -23,7 +23,7 @@ final class BackupEnvelope {
     static final int MAX_RECORD_BYTES = 4 << 20;
 
     private static final byte[] MAGIC = "CRATONBK".getBytes(StandardCharsets.US_ASCII);
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int MAX_SEAL_BYTES = 1024;
 
     private BackupEnvelope() {}
@@ -58,14 +58,14 @@ final class BackupEnvelope {
 
         /** Reads the header. The first record authenticates it. */
         static Header read(InputStream source) throws IOException, BackupException {
-            if (!begins(source)) {
+            if (!Arrays.equals(source.readNBytes(MAGIC.length), MAGIC)) {
                 throw new BackupException("the file is not a backup");
             }
             ByteBuffer fields = ByteBuffer.wrap(exactly(source, 2 + Short.BYTES));
             int version = Byte.toUnsignedInt(fields.get());
             if (version != VERSION) {
-                throw new BackupException(
-                        "the backup has envelope version " + version + "; this build supports " + VERSION);
+                throw new BackupException("the backup has format " + version + ", but this build reads only format "
+                        + VERSION + "; restore it with the build that created it");
             }
             int id = fields.get();
             Protection protection = Stream.of(Protection.values())
@@ -74,11 +74,6 @@ final class BackupEnvelope {
                     .orElseThrow(BackupEnvelope::damaged);
             return new Header(protection, Octets.wrap(exactly(source, Short.toUnsignedInt(fields.getShort()))));
         }
-    }
-
-    /** Reads the first bytes, and returns whether they are those of an envelope. */
-    static boolean begins(InputStream source) throws IOException {
-        return Arrays.equals(source.readNBytes(MAGIC.length), MAGIC);
     }
 
     /** Writes one envelope. Not thread-safe. */

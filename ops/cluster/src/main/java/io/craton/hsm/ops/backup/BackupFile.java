@@ -29,8 +29,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * The backup format: a ZIP archive with unmodified snapshot files (their contents are sealed with the cluster key), a
- * {@link Manifest} and the manifest's MAC. Since level 5, the archive is {@linkplain BackupEncryption encrypted} as a
- * whole.
+ * {@link Manifest} and the manifest's MAC. The archive is {@linkplain BackupEncryption encrypted} as a whole.
  */
 public final class BackupFile {
     private static final String MANIFEST = "manifest.json";
@@ -51,8 +50,7 @@ public final class BackupFile {
     }
 
     /** Writes the backup atomically and durably, with mode 0600. */
-    static void write(Path target, Manifest manifest, Path directory, ClusterKey key, boolean isEncrypted)
-            throws IOException {
+    static void write(Path target, Manifest manifest, Path directory, ClusterKey key) throws IOException {
         byte[] contents = manifest.encode();
         PrivateFile.Content archive = out -> {
             ZipOutputStream zip = new ZipOutputStream(out);
@@ -67,11 +65,11 @@ public final class BackupFile {
             }
             zip.finish();
         };
-        PrivateFile.replace(target, isEncrypted ? out -> BackupEncryption.encrypt(archive, key, out) : archive);
+        PrivateFile.replace(target, out -> BackupEncryption.encrypt(archive, key, out));
     }
 
     /**
-     * Authenticates a backup of any version, extracts its snapshots into a new directory, and reads all their records.
+     * Authenticates a backup, extracts its snapshots into a new directory, and reads all their records.
      * If the file still has the name of a backup, it must be that backup.
      *
      * @throws BackupException if it was created with a different cluster key, or is damaged, truncated or replaced
@@ -81,9 +79,10 @@ public final class BackupFile {
             DirectoryStore.createPrivate(directory);
             Path decrypted = directory.resolve("archive.zip");
             try {
-                Path archive = decrypt(backup, key, decrypted) ? decrypted : backup;
+                decrypt(backup, key, decrypted);
                 // As a stream, because ZipFile would first load a directory of any size that the file declares.
-                try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
+                try (ZipInputStream zip =
+                        new ZipInputStream(new BufferedInputStream(Files.newInputStream(decrypted)))) {
                     Manifest manifest = manifest(zip, backup, key);
                     Optional<BackupName> name = BackupName.parse(String.valueOf(backup.getFileName()));
                     if (name.isPresent()) {
@@ -105,17 +104,10 @@ public final class BackupFile {
         }
     }
 
-    /** Returns false if the backup is a plain archive. */
-    private static boolean decrypt(Path backup, ClusterKey key, Path archive) throws IOException, BackupException {
-        try (InputStream in = Files.newInputStream(backup)) {
-            if (!BackupEnvelope.begins(in)) {
-                return false;
-            }
-        }
+    private static void decrypt(Path backup, ClusterKey key, Path archive) throws IOException, BackupException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(backup));
                 OutputStream out = Files.newOutputStream(archive)) {
             BackupEncryption.decrypt(in, key, out);
-            return true;
         }
     }
 

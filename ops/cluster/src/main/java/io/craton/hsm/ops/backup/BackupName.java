@@ -15,13 +15,12 @@ import java.util.regex.Pattern;
  * listed or deleted.
  *
  * @param created to the millisecond
- * @param isEncrypted false for the plain archives of earlier versions
  */
-public record BackupName(String cluster, Instant created, boolean isEncrypted) {
+public record BackupName(String cluster, Instant created) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'")
             .withResolverStyle(ResolverStyle.STRICT)
             .withZone(ZoneOffset.UTC);
-    private static final Pattern NAME = Pattern.compile("([a-z0-9-]{1,32})-(\\d{8}T\\d{6}\\.\\d{3}Z)\\.(backup|zip)");
+    private static final Pattern NAME = Pattern.compile("([a-z0-9-]{1,32})-(\\d{8}T\\d{6}\\.\\d{3}Z)\\.backup");
 
     public BackupName {
         created = created.truncatedTo(ChronoUnit.MILLIS);
@@ -31,10 +30,7 @@ public record BackupName(String cluster, Instant created, boolean isEncrypted) {
         Matcher name = NAME.matcher(text);
         try {
             return name.matches()
-                    ? Optional.of(new BackupName(
-                            name.group(1),
-                            TIME.parse(name.group(2), Instant::from),
-                            name.group(3).equals("backup")))
+                    ? Optional.of(new BackupName(name.group(1), TIME.parse(name.group(2), Instant::from)))
                     : Optional.empty();
         } catch (DateTimeException e) {
             return Optional.empty();
@@ -43,7 +39,7 @@ public record BackupName(String cluster, Instant created, boolean isEncrypted) {
 
     /** Detects an authentic backup that was put in the place of another one. */
     void require(Manifest manifest) throws BackupException {
-        if (!equals(new BackupName(manifest.cluster(), Instant.parse(manifest.created()), isEncrypted))) {
+        if (!equals(new BackupName(manifest.cluster(), Instant.parse(manifest.created())))) {
             throw new BackupException(this + " was replaced: it contains the backup of " + manifest.cluster() + " from "
                     + manifest.created());
         }
@@ -51,6 +47,6 @@ public record BackupName(String cluster, Instant created, boolean isEncrypted) {
 
     @Override
     public String toString() {
-        return cluster + "-" + TIME.format(created) + (isEncrypted ? ".backup" : ".zip");
+        return cluster + "-" + TIME.format(created) + ".backup";
     }
 }

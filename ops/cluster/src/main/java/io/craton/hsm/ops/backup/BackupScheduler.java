@@ -98,8 +98,7 @@ public final class BackupScheduler implements AutoCloseable {
      */
     public BackupSchedule change(UnaryOperator<BackupSchedule> edit) throws UnavailableException {
         States states = state.get()
-                .orElseThrow(() -> new UnavailableException(
-                        "this node is starting, or the cluster needs 'craton-admin cluster upgrade'"));
+                .orElseThrow(() -> new UnavailableException("this node is starting or rejoining the cluster"));
         return adopt(states.schedule().change(TIMEOUT, current -> {
             BackupSchedule next = edit.apply(current.or(file)).stored();
             return new Change<>(next.equals(current) ? List.of() : List.of(new BackupSchedule.Changed(next)), next);

@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.backup;
 
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.KeyId;
@@ -22,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Creates backups of a running node, one at a time, and stores them. Thread-safe. */
 public final class Backups {
@@ -47,7 +44,6 @@ public final class Backups {
     private final ClusterKey key;
     private final String cluster;
     private final String version;
-    private final Supplier<ClusterLevel> level;
     private final ClusterTime clock;
     private final Consumer<Instant> made;
     private final Path directory;
@@ -64,14 +60,12 @@ public final class Backups {
             RaftNode raft,
             ClusterKey key,
             String version,
-            Supplier<ClusterLevel> level,
             ClusterTime clock,
             Consumer<Instant> made) {
         this.raft = raft;
         this.key = key;
         this.cluster = configuration.cluster().name();
         this.version = version;
-        this.level = level;
         this.clock = clock;
         this.made = made;
         this.directory = BackupSettings.localDirectory(configuration.node().dataDirectory());
@@ -101,8 +95,7 @@ public final class Backups {
     }
 
     /**
-     * Backs up everything that this node's replicas have applied. Blocks until the backup is stored. Until the cluster
-     * is upgraded, the backup is a plain archive on this node, which the previous build can restore.
+     * Backs up everything that this node's replicas have applied. Blocks until the backup is stored.
      *
      * @param isLocal whether to keep the backup on this node, whatever the configured destination
      */
@@ -116,10 +109,9 @@ public final class Backups {
             throw new BackupException("the node is stopping", e);
         }
         try {
-            boolean isEncrypted = Feature.BACKUP_MANAGEMENT.isIn(level.get());
-            BackupStore target = isLocal || !isEncrypted ? new DirectoryStore(directory) : store;
-            Backup backup = make(target, new BackupName(cluster, clock.instant(), isEncrypted));
-            if (target.equals(store) || !isEncrypted) {
+            BackupStore target = isLocal ? new DirectoryStore(directory) : store;
+            Backup backup = make(target, new BackupName(cluster, clock.instant()));
+            if (target.equals(store)) {
                 made.accept(backup.name().created());
             }
             return backup;
@@ -156,7 +148,7 @@ public final class Backups {
                             .toList(),
                     BackupFile.digests(snapshots));
             Path file = work.resolve(name.toString());
-            BackupFile.write(file, manifest, snapshots, key, name.isEncrypted());
+            BackupFile.write(file, manifest, snapshots, key);
             target.put(name, file);
             return new Backup(name, target.locate(name.toString()), Files.size(file), groups);
         } finally {

@@ -29,13 +29,11 @@ final class ApprovalSection {
                     .orElse(null);
             if (operation == null) {
                 parent.refuse(key, "unknown key; expected one of " + supportedIds());
-            } else if (!operation.id().equals(id)) {
-                parent.refuse(key, "this operation was renamed; use approvals." + operation.id());
             } else {
                 int needed = parent.integer(key, 1, ApprovalLimits.MAX_APPROVERS);
                 ApiSettings.missingApprovers(roles, operation, needed)
                         .ifPresent(problem -> parent.refuse(key, problem));
-                approvers.merge(operation, needed, Math::max);
+                approvers.put(operation, needed);
             }
         });
         return approvers;

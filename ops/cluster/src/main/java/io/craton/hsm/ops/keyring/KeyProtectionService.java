@@ -10,8 +10,6 @@ import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.core.codec.KeyProtectionCodec;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.keyring.KeyLock;
 import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.core.keyring.ProtectionMethod;
@@ -75,7 +73,6 @@ public final class KeyProtectionService implements AutoCloseable {
     private final NodeConfiguration configuration;
     private final Roster roster;
     private final Supplier<List<NodeAnswer>> nodes;
-    private final Supplier<ClusterLevel> level;
     private final SealedPeers peers;
     private final UnsealService unsealing;
     private final ProtectionFollower follower;
@@ -97,7 +94,6 @@ public final class KeyProtectionService implements AutoCloseable {
             Roster roster,
             RenewableTls tls,
             Supplier<List<NodeAnswer>> nodes,
-            Supplier<ClusterLevel> level,
             OperatorTrail trail) {
         NodeConfiguration.Cluster cluster = configuration.cluster();
         this.state = state;
@@ -105,7 +101,6 @@ public final class KeyProtectionService implements AutoCloseable {
         this.configuration = configuration;
         this.roster = roster;
         this.nodes = nodes;
-        this.level = level;
         this.peers = new SealedPeers(configuration.node().name(), roster, tls, trail);
         this.unsealing = UnsealService.ofRunning(
                 cluster.keyFile(), cluster.keyProtection().shareLifetime(), peers, trail);
@@ -124,9 +119,7 @@ public final class KeyProtectionService implements AutoCloseable {
                 lookForSealedMembers();
                 saveMembers();
             }
-            if (isPossible()) {
-                follow();
-            }
+            follow();
         } catch (UnavailableException e) {
             agreed = Optional.empty();
             LOG.debug("cannot read the protection of the cluster key: {}", e.getMessage());
@@ -190,11 +183,6 @@ public final class KeyProtectionService implements AutoCloseable {
         });
     }
 
-    /** Whether the cluster level supports protection. */
-    public boolean isPossible() {
-        return Feature.KEY_PROTECTION.isIn(level.get());
-    }
-
     public List<String> members() {
         return roster.nodes().stream().map(NodeAddress::name).toList();
     }
@@ -215,7 +203,7 @@ public final class KeyProtectionService implements AutoCloseable {
 
     /** Reads the state from a majority. Blocks. */
     public ProtectionState agreed() throws UnavailableException {
-        return isPossible() ? state.read(TIMEOUT) : ProtectionState.BLANK;
+        return state.read(TIMEOUT);
     }
 
     /** Why this node could not use a method; empty if it could. May block for seconds. */
@@ -235,7 +223,7 @@ public final class KeyProtectionService implements AutoCloseable {
 
     /** Whether the cluster has agreed on anything but a plain key file. Blocks. */
     public boolean isProtected() throws UnavailableException {
-        return isPossible() && isProtected(agreed());
+        return isProtected(agreed());
     }
 
     private boolean isProtected(ProtectionState state) {

@@ -8,8 +8,6 @@ import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.core.codec.ClusterKeysCodec;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
 import io.craton.hsm.core.keyring.ClusterKeys;
 import io.craton.hsm.core.keyring.ClusterKeys.Added;
@@ -78,7 +76,6 @@ public final class KeyReplacement implements AutoCloseable {
     private final CryptoModule crypto;
     private final RaftNode raft;
     private final Supplier<List<NodeAnswer>> nodes;
-    private final Supplier<ClusterLevel> level;
     private final KeyRecorder keyRecorder;
     private final FormerKeyRemoval removal;
     private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(
@@ -103,7 +100,6 @@ public final class KeyReplacement implements AutoCloseable {
      * Does not take ownership of its arguments.
      *
      * @param nodes queries the status of all nodes; may block for a second
-     * @param level the cluster level known to this node
      * @param removal removes data sealed with former keys from this node
      */
     public KeyReplacement(
@@ -112,7 +108,6 @@ public final class KeyReplacement implements AutoCloseable {
             CryptoModule crypto,
             RaftNode raft,
             Supplier<List<NodeAnswer>> nodes,
-            Supplier<ClusterLevel> level,
             KeyRecorder keyRecorder,
             FormerKeyRemoval removal) {
         this.state = state;
@@ -120,7 +115,6 @@ public final class KeyReplacement implements AutoCloseable {
         this.crypto = crypto;
         this.raft = raft;
         this.nodes = nodes;
-        this.level = level;
         this.keyRecorder = keyRecorder;
         this.removal = removal;
         var _ = poller.schedule(this::pollAndContinue, 1, TimeUnit.SECONDS);
@@ -257,11 +251,6 @@ public final class KeyReplacement implements AutoCloseable {
                     ? new Change<>(List.of(event), decision)
                     : new Change<>(List.of(), decision);
         });
-    }
-
-    /** Whether the cluster level supports key rotation. */
-    public boolean isPossible() {
-        return Feature.CLUSTER_KEY_RING.isIn(level.get());
     }
 
     /** Reads the agreed keys from a majority. Blocks. */

@@ -11,8 +11,6 @@ import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.feature.ClusterLevel.Decision;
 import io.craton.hsm.core.feature.ClusterLevel.Member;
-import io.craton.hsm.core.feature.Feature;
-import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.members.MetaMembers;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,7 +46,7 @@ public final class ClusterUpgrade implements AutoCloseable {
     /** Longer than a failover takes. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    /** The polling interval while the cluster has no level, and therefore no optional features. */
+    /** The polling interval while the cluster has no level. */
     private static final Duration INITIAL_POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** The normal polling interval, which bounds how long a node can be unaware of a raised level. */
@@ -61,42 +59,25 @@ public final class ClusterUpgrade implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterUpgrade.class);
 
-    /** What must hold before an operator raises the level. */
-    public interface Precondition {
-        /**
-         * Why the level must not be raised, in sentences. May block for a few seconds.
-         *
-         * @param nodes all members; their builds support {@code to}
-         */
-        Optional<String> obstacle(ClusterLevel from, ClusterLevel to, List<String> nodes);
-    }
-
     private final AgreedState<ClusterLevel, ClusterLevel.Raised> state;
-    private final Precondition precondition;
     private final AdminService admin;
     private final KnownLevel known;
-    private final ClusterKey clusterKey;
     private final Consumer<String> onUnsupportedLevel;
     private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-level").factory());
 
     /**
      * @param admin reports the status of the other nodes
-     * @param clusterKey notified when the level allows sealed data to include its key ID
      * @param onUnsupportedLevel called if the cluster level is too high for this build; the node must then stop
      */
     public ClusterUpgrade(
             AgreedState<ClusterLevel, ClusterLevel.Raised> state,
             AdminService admin,
             KnownLevel known,
-            ClusterKey clusterKey,
-            Precondition precondition,
             Consumer<String> onUnsupportedLevel) {
-        this.precondition = precondition;
         this.state = state;
         this.admin = admin;
         this.known = known;
-        this.clusterKey = clusterKey;
         this.onUnsupportedLevel = onUnsupportedLevel;
         schedulePoll();
     }
@@ -130,9 +111,6 @@ public final class ClusterUpgrade implements AutoCloseable {
 
     private void learn(ClusterLevel agreed) throws IOException {
         known.learn(agreed);
-        if (Feature.CLUSTER_KEY_RING.isIn(agreed)) {
-            clusterKey.markBlobs();
-        }
         if (known.isUnsupported()) {
             onUnsupportedLevel.accept(known.refusal());
         }
@@ -159,7 +137,7 @@ public final class ClusterUpgrade implements AutoCloseable {
         /** The cluster is now at this level, or already was. */
         record Raised(int level) implements Outcome {}
 
-        /** @param reason names the nodes that do not support the level, or the {@link Precondition} that is not met */
+        /** @param reason names the nodes that do not support the level */
         record Refused(String reason) implements Outcome {}
 
         /** The level could not be read or changed. It may have been raised nevertheless. */
@@ -174,10 +152,6 @@ public final class ClusterUpgrade implements AutoCloseable {
             return new Outcome.Unavailable("a majority of nodes is not reachable");
         }
         try {
-            Optional<String> obstacle = obstacle(wanted, members.get());
-            if (obstacle.isPresent()) {
-                return new Outcome.Refused(obstacle.get());
-            }
             Raising raising = raise(wanted, members.get());
             learn(raising.now());
             return switch (raising.decision()) {
@@ -201,16 +175,6 @@ public final class ClusterUpgrade implements AutoCloseable {
         } catch (IOException e) {
             throw new IllegalStateException("the cluster level was raised, but this node cannot store it", e);
         }
-    }
-
-    private Optional<String> obstacle(int wanted, List<Member> members) throws AgreedState.UnavailableException {
-        ClusterLevel before = state.read(TIMEOUT);
-        return before.raiseTo(wanted, members) instanceof Decision.Raise(ClusterLevel.Raised event)
-                ? precondition.obstacle(
-                        before,
-                        before.after(event),
-                        members.stream().map(Member::name).toList())
-                : Optional.empty();
     }
 
     /** Waits until every node knows the level. Only then does a node refuse at once to restart with an older build. */

@@ -69,11 +69,9 @@ class StoredBackupsTest {
     private static Map<String, byte[]> sample() throws IOException {
         Map<String, byte[]> files = new LinkedHashMap<>();
         try (ZipInputStream zip =
-                new ZipInputStream(StoredBackupsTest.class.getResourceAsStream("/backups/cluster-1.zip"))) {
+                new ZipInputStream(StoredBackupsTest.class.getResourceAsStream("/backups/snapshot.zip"))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (entry.getName().startsWith(SNAPSHOT) && !entry.getName().endsWith(".md5")) {
-                    files.put(entry.getName(), zip.readAllBytes());
-                }
+                files.put(entry.getName(), zip.readAllBytes());
             }
         }
         return files;
@@ -87,7 +85,7 @@ class StoredBackupsTest {
     }
 
     private BackupName store(String cluster, int daysAgo, Map<String, byte[]> changed) throws IOException {
-        BackupName name = new BackupName(cluster, NOW.minus(Duration.ofDays(daysAgo)), true);
+        BackupName name = new BackupName(cluster, NOW.minus(Duration.ofDays(daysAgo)));
         Path snapshots = directory.resolve("snapshots");
         Files.createDirectories(snapshots.resolve(FILE).getParent());
         Map<String, byte[]> files = sample();
@@ -98,7 +96,7 @@ class StoredBackupsTest {
         }
         Manifest manifest = new Manifest(
                 1, cluster, "n1", "test", name.created().toString(), 0, List.of(), BackupFile.digests(snapshots));
-        BackupFile.write(file(name), manifest, snapshots, key, true);
+        BackupFile.write(file(name), manifest, snapshots, key);
         return name;
     }
 
@@ -175,7 +173,7 @@ class StoredBackupsTest {
         assertThatThrownBy(() -> backups.verify(fresh)).hasMessageContaining("was replaced");
     }
 
-    /** The entries of a plain archive, as backups were before they were encrypted. */
+    /** The entries of the archive inside a backup. */
     private Map<String, byte[]> entries(BackupName name) throws Exception {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         BackupEncryption.decrypt(new ByteArrayInputStream(Files.readAllBytes(file(name))), key, archive);
@@ -189,12 +187,16 @@ class StoredBackupsTest {
     }
 
     private void compress(BackupName name, Map<String, byte[]> entries, int level) throws IOException {
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file(name)))) {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(archive)) {
             zip.setLevel(level);
             for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
                 zip.putNextEntry(new ZipEntry(entry.getKey()));
                 zip.write(entry.getValue());
             }
+        }
+        try (OutputStream out = Files.newOutputStream(file(name))) {
+            BackupEncryption.encrypt(archive::writeTo, key, out);
         }
     }
 
@@ -242,6 +244,17 @@ class StoredBackupsTest {
                 .hasMessageContaining("is not a backup");
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(directoryBytes);
+    }
+
+    @Test
+    void refusesABackupOfAnEarlierFormat() throws Exception {
+        BackupName name = store("prod", 0, 10);
+        byte[] earlier = Files.readAllBytes(file(name));
+        earlier["CRATONBK".length()] = 1;
+        Files.write(file(name), earlier);
+
+        assertThatThrownBy(() -> backups.verify(name))
+                .hasMessageContaining("has format 1, but this build reads only format 2");
     }
 
     @Test
@@ -320,7 +333,7 @@ class StoredBackupsTest {
     void additionalFilesDoNotDisplaceScheduledBackups() throws Exception {
         store("prod", 0, 10);
         for (int minutes = 1; minutes <= 3; minutes++) {
-            Files.writeString(file(new BackupName("prod", NOW.minus(Duration.ofMinutes(minutes)), true)), "");
+            Files.writeString(file(new BackupName("prod", NOW.minus(Duration.ofMinutes(minutes)))), "");
         }
         store("prod", 1, 10);
         store("prod", 2, 10);

@@ -46,14 +46,6 @@ class ApprovalSectionTest {
     }
 
     @Test
-    void rejectsAFormerIdAndNamesTheNewOne() {
-        assertThat(problems(files.with("approvals.deleteTokenSessionsTokenSessionObjectsObject", "1")))
-                .singleElement()
-                .asString()
-                .endsWith("this operation was renamed; use approvals.object.destroy");
-    }
-
-    @Test
     void rejectsAnOperationThatDoesNotSupportApproval() {
         assertThat(problems(files.with("approvals.node.show", "1")))
                 .singleElement()

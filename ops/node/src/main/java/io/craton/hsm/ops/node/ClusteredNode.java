@@ -15,7 +15,6 @@ import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.CryptoModule;
@@ -326,17 +325,12 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
     }
 
-    /** Empty until the cluster level enables the audit tree, because older nodes cannot read it. */
     private Optional<AgreedState<AuditTree, AuditTreeEvent>> auditTree() {
-        return Optional.ofNullable(serving)
-                .filter(_ -> Feature.AUDIT_TREE.isIn(foundation.level().get()))
-                .map(ServingParts::auditTree);
+        return Optional.ofNullable(serving).map(ServingParts::auditTree);
     }
 
     private Optional<AgreedState<SharedAlerts, AlertEvent>> sharedAlerts() {
-        return Optional.ofNullable(serving)
-                .filter(_ -> Feature.SHARED_ALERTS.isIn(foundation.level().get()))
-                .map(ServingParts::alerts);
+        return Optional.ofNullable(serving).map(ServingParts::alerts);
     }
 
     private Map<String, Long> rejectedCalls() {
@@ -373,7 +367,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             @Override
             public Optional<TokenBackups> tokenBackups() {
                 return Optional.ofNullable(serving)
-                        .flatMap(parts -> NodeBackups.ofTokens(configuration, foundation, parts));
+                        .map(parts -> NodeBackups.ofTokens(configuration, foundation, parts));
             }
 
             @Override
@@ -408,7 +402,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
             @Override
             public Optional<ApprovalService> approvals() {
-                return Optional.ofNullable(serving).map(ServingParts::approvals).filter(ApprovalService::isOpen);
+                return Optional.ofNullable(serving).map(ServingParts::approvals);
             }
 
             @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.raft.RaftStartException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -21,13 +22,14 @@ final class DataDirectory implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Creates {@code directory} (mode 0700) if it is missing, and locks it. */
+    /** Creates {@code directory} (mode 0700) if it is missing, and locks it. Refuses a format that this build cannot read. */
     static DataDirectory open(Path directory) throws NodeStartException {
         try {
             if (!Files.exists(directory)) {
                 Files.createDirectory(
                         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             }
+            new io.craton.hsm.raft.storage.DataDirectory(directory.resolve("raft")).requireFormat();
             FileChannel channel = FileChannel.open(
                     directory.resolve("node.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(channel) == null) {
@@ -35,6 +37,8 @@ final class DataDirectory implements AutoCloseable {
                 throw new NodeStartException("data directory " + directory + " is in use by another process");
             }
             return new DataDirectory(channel);
+        } catch (RaftStartException e) {
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new NodeStartException("cannot use data directory " + directory + ": " + e, e);
         }

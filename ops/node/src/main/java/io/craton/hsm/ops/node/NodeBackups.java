@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.Backups;
@@ -18,17 +16,14 @@ import java.util.function.Supplier;
 final class NodeBackups {
     private NodeBackups() {}
 
-    /** Empty until the cluster level enables them. */
-    static Optional<TokenBackups> ofTokens(
-            NodeConfiguration configuration, NodeFoundation foundation, ServingParts parts) {
-        return Optional.of(new TokenBackups(
-                        parts.wholeTokens(),
-                        foundation.crypto(),
-                        foundation.clusterKey(),
-                        configuration.cluster().name(),
-                        ProgramVersion.number(),
-                        configuration.crypto().pinIterations()))
-                .filter(_ -> Feature.BACKUP_MANAGEMENT.isIn(foundation.level().get()));
+    static TokenBackups ofTokens(NodeConfiguration configuration, NodeFoundation foundation, ServingParts parts) {
+        return new TokenBackups(
+                parts.wholeTokens(),
+                foundation.crypto(),
+                foundation.clusterKey(),
+                configuration.cluster().name(),
+                ProgramVersion.number(),
+                configuration.crypto().pinIterations());
     }
 
     /** @param serving empty while the node rejoins the cluster */
@@ -38,7 +33,6 @@ final class NodeBackups {
             Supplier<Optional<ServingParts>> serving,
             GroupReports groups,
             AlertMonitor monitor) {
-        Supplier<ClusterLevel> level = foundation.level()::get;
         // A node with a wrong clock must not date a backup in the future, where it would always be the newest.
         ClusterTime clock = new ServingTime(serving);
         return new BackupScheduler(
@@ -49,12 +43,9 @@ final class NodeBackups {
                         foundation.raft(),
                         foundation.clusterKey(),
                         ProgramVersion.number(),
-                        level,
                         clock,
                         monitor::backupMade),
-                () -> serving.get()
-                        .filter(_ -> Feature.BACKUP_MANAGEMENT.isIn(level.get()))
-                        .map(ServingParts::backupStates),
+                () -> serving.get().map(ServingParts::backupStates),
                 () -> groups.led().contains(GroupId.META.toString()) && groups.ready(),
                 clock);
     }

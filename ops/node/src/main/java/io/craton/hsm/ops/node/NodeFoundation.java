@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.CryptoModule;
@@ -45,9 +44,6 @@ record NodeFoundation(
                 clusterKey,
                 configuration.cluster().keyFile(),
                 configuration.node().dataDirectory());
-        if (Feature.CLUSTER_KEY_RING.isIn(level.get())) {
-            clusterKey.markBlobs();
-        }
         NodeAudit audit = started.add(NodeAudit.start(configuration));
         OperatorSettingsService operatorSettings = operatorSettings(configuration, clusterKey, audit);
         // The self-tests take about as long as starting Raft, so run both in parallel.

@@ -27,7 +27,6 @@ import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
@@ -41,7 +40,6 @@ import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.applications.ImportCheck;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.attest.AttestationService;
@@ -208,28 +206,22 @@ final class ServingParts implements AutoCloseable {
             Following certificateChanges = started.add(foundation
                     .operatorSettings()
                     .certificates()
-                    .follow(agreed, level::get, listener -> raft.addChangeListener(GroupId.META, listener)));
+                    .follow(agreed, listener -> raft.addChangeListener(GroupId.META, listener)));
             OperatorSignInService signIn = started.add(OperatorSignInService.open(
                     configuration,
                     foundation.operatorSettings(),
-                    new AgreedSettings(agreed, level::get),
+                    new AgreedSettings(agreed),
                     operators,
                     clusterKey,
                     audit.operators()));
-            ClusterUpgrade upgrade = started.add(new ClusterUpgrade(
-                    agreed.state(ClusterUpgrade.KIND),
-                    admin,
-                    level,
-                    clusterKey,
-                    new ImportCheck(system, configuration.gateway().applications()),
-                    failed));
+            ClusterUpgrade upgrade =
+                    started.add(new ClusterUpgrade(agreed.state(ClusterUpgrade.KIND), admin, level, failed));
             KeyReplacement keys = started.add(new KeyReplacement(
                     agreed.state(KeyReplacement.KIND),
                     clusterKey,
                     crypto,
                     raft,
                     admin::nodes,
-                    level::get,
                     () -> ClusterKeyCheck.remember(
                             clusterKey, configuration.node().dataDirectory()),
                     new FormerKeyRemoval(
@@ -246,13 +238,9 @@ final class ServingParts implements AutoCloseable {
                     membership.roster(),
                     certificates.node(),
                     admin::lastKnown,
-                    level::get,
                     audit.operators()));
             ApprovalService approvals = started.add(new ApprovalService(
-                    new AgreedApprovals(agreed.state(AgreedApprovals.KIND)),
-                    level::get,
-                    audit.operators(),
-                    Clock.systemUTC()));
+                    new AgreedApprovals(agreed.state(AgreedApprovals.KIND)), audit.operators(), Clock.systemUTC()));
             ApplicationService applications = started.add(new ApplicationService(
                     system,
                     consensus,
@@ -286,7 +274,6 @@ final class ServingParts implements AutoCloseable {
                             agreed,
                             crypto,
                             clusterKey,
-                            level::get,
                             new AttestationService.Issuer(
                                     configuration.cluster().name(),
                                     raft.name(),
@@ -429,15 +416,8 @@ final class ServingParts implements AutoCloseable {
         return agreed.state(AuditTreeUpdater.KIND);
     }
 
-    /**
-     * Opens the gateway, unless it is already open or a self-test has failed. In approved mode, a new cluster must
-     * agree on its level first: keys created earlier would not be marked as approved and could never be used in that
-     * mode.
-     */
+    /** Opens the gateway, unless it is already open or a self-test has failed. */
     synchronized void openGateway() throws NodeStartException {
-        if (crypto.isInApprovedMode() && upgrade.level().equals(ClusterLevel.NONE)) {
-            return;
-        }
         if (gateway == null && !closed && keys.isActiveKeyKnown() && crypto.serveApplications(true)) {
             try {
                 gateway = GatewayServer.start(

@@ -63,12 +63,6 @@ class BackupsIT {
             assertThat(cluster.log("n1"))
                     .doesNotContain(Files.readString(directory.resolve("demo.token.share-1"))
                             .strip());
-
-            Path sample = Repository.resolve("ops/cluster/src/test/resources/backups/token-1-passphrase");
-            admin.doneWhenAvailable("token restore " + sample + ".token --label sample --passphrase-file " + sample
-                    + ".txt --so-pin-file " + cluster.pinFile() + " --user-pin-file " + cluster.pinFile());
-            admin.doneWhenAvailable(
-                    "key csr signing --subject CN=sample --token sample --pin-file " + cluster.pinFile());
         }
     }
 

@@ -205,7 +205,7 @@ class ProtectedClusterIT {
     @Test
     void restoresABackupFromBeforeTheProtectionAndStaysProtected() throws IOException {
         Path made = Path.of(admin.json("backup create").path("file").asText());
-        String backup = Files.copy(made, directory.resolve("backup.zip")).toString();
+        String backup = Files.copy(made, directory.resolve("copy.backup")).toString();
         admin.done(withShares() + " --wait 120");
         cluster.killAll();
         Files.move(cluster.home().resolve("n1/data"), cluster.home().resolve("n1/lost"));

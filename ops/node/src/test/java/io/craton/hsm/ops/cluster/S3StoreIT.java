@@ -53,11 +53,11 @@ class S3StoreIT {
     @ValueSource(ints = {1_000, 5 * BackupStore.MAX_READ_BYTES})
     void storesListsReadsAndDeletes(int bytes) throws IOException {
         BackupStore store = server.store(true);
-        BackupName name = new BackupName("prod", TIME, true);
+        BackupName name = new BackupName("prod", TIME);
         byte[] content = new byte[bytes];
         new Random(bytes).nextBytes(content);
         Path file = Files.write(directory.resolve("original"), content);
-        store.put(new BackupName("prod-2", TIME, true), Files.writeString(directory.resolve("other"), "other"));
+        store.put(new BackupName("prod-2", TIME), Files.writeString(directory.resolve("other"), "other"));
 
         store.put(name, file);
         store.copy(name, directory.resolve("copy"));
@@ -73,7 +73,7 @@ class S3StoreIT {
     void listsMoreThanOnePage() throws IOException {
         Path folder = Files.createDirectories(server.bucket().resolve("hsm"));
         for (int i = 0; i < 1_001; i++) {
-            Files.writeString(folder.resolve(new BackupName("many", TIME.plusSeconds(i), true).toString()), "x");
+            Files.writeString(folder.resolve(new BackupName("many", TIME.plusSeconds(i)).toString()), "x");
         }
 
         assertThat(server.store(true).list("many")).hasSize(1_001);

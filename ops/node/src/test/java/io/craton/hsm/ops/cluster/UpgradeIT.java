@@ -37,9 +37,7 @@ class UpgradeIT {
                 assertRefused(cluster);
             }
             restarted(cluster, "n3");
-            assertThat(applications(cluster).at("/replicated").asBoolean()).isFalse();
             ApiClient.Reply raised = upgrade(cluster);
-            assertThat(applications(cluster).at("/replicated").asBoolean()).isTrue();
             assertThat(raised.status()).isEqualTo(200);
             assertThat(raised.at("/level").asInt()).isEqualTo(BuildLevel.get());
             Awaitility.await().atMost(PATIENCE).until(() -> level(cluster) == BuildLevel.get());
@@ -88,12 +86,6 @@ class UpgradeIT {
     private static ApiClient.Reply upgrade(TestCluster cluster) {
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
             return api.post("/api/v1/cluster/upgrade", "{}");
-        }
-    }
-
-    private static ApiClient.Reply applications(TestCluster cluster) {
-        try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
-            return api.get("/api/v1/applications");
         }
     }
 

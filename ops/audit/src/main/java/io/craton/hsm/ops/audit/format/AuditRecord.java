@@ -146,7 +146,7 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
         return details.path(NEW_LABEL).asText();
     }
 
-    /** Empty if no application acted, and in records of older versions. */
+    /** Empty if no application acted. */
     public String applicationName() {
         return actor().path("name").asText();
     }

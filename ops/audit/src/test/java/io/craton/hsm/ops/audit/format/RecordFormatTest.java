@@ -123,7 +123,6 @@ class RecordFormatTest {
     void ocsfReportsWhatWasDoneToObjectsAndOverTheApi() throws Exception {
         assertThat(activity("GenerateKey")).isEqualTo(1);
         assertThat(activity("audit.list-files")).isEqualTo(2);
-        assertThat(activity("getAuditFiles")).as("a record of an earlier build").isEqualTo(2);
         assertThat(activity("node.drain")).isEqualTo(3);
         assertThat(activity("object.destroy")).isEqualTo(4);
         assertThat(activity("SetAttributeValue")).isEqualTo(3);

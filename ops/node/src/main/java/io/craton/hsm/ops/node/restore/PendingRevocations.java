@@ -193,9 +193,6 @@ public record PendingRevocations(
     }
 
     private void revoke(CertificateRevocation revocation) throws UnavailableException {
-        if (!operators.certificates().isEnabled()) {
-            throw new UnavailableException("the cluster has no registry of operator certificates yet");
-        }
         boolean isStored = operators
                 .certificates()
                 .change(registry -> registry.hasRoomFor(revocation)
