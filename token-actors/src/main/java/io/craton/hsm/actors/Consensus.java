@@ -1,5 +1,6 @@
 package io.craton.hsm.actors;
 
+import io.craton.hsm.core.id.SlotId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,11 @@ import java.util.concurrent.CompletionStage;
 public interface Consensus {
     /** The number of token groups, fixed when the cluster is formed. */
     int tokenGroups();
+
+    /** The token group that a slot belongs to. */
+    default int groupOf(SlotId slot) {
+        return slot.value() % tokenGroups() + 1;
+    }
 
     /** This node's name. */
     String self();

@@ -150,11 +150,6 @@ public final class HsmNode implements AutoCloseable {
                 level);
     }
 
-    /** The token group a slot belongs to. */
-    public static int groupOf(SlotId slot, Consensus consensus) {
-        return slot.value() % consensus.tokenGroups() + 1;
-    }
-
     /** Starts cluster administration on this node. The caller closes it before the node. */
     public ClusterAdmin startAdmin(NodeSystem system, Consensus consensus, NodeFacts facts, Clock clock) {
         return ClusterAdmin.start(

@@ -35,7 +35,7 @@ public record KeyStrength(int sizeBits, int securityBits, int quantumCategory) {
                         .flatMap(NamedCurve::of)
                         .map(NamedCurve::bits)
                         .orElse(0));
-            case OCTETS -> ParameterSet.of(type, key).map(KeyStrength::of).orElseGet(() -> curve(0));
+            case OCTETS -> key.parameterSet(type).map(KeyStrength::of).orElseGet(() -> curve(0));
             // For an HSS public key alone, the shorter of the two hash lengths is assumed.
             case STATEFUL ->
                 quantumSafe(

@@ -85,6 +85,14 @@ public final class Attributes {
                 : Optional.empty();
     }
 
+    /** The parameter set that these attributes select. Empty if it is unknown, or the key type has none. */
+    public Optional<ParameterSet> parameterSet(KeyType keyType) {
+        return ParameterSet.selectedBy(
+                keyType,
+                bytes(AttributeType.EC_PARAMS),
+                number(AttributeType.PARAMETER_SET).orElse(0L));
+    }
+
     public Map<AttributeType, AttributeValue> asMap() {
         return Collections.unmodifiableMap(values);
     }

@@ -145,11 +145,12 @@ public enum ParameterSet {
     }
 
     /**
-     * The parameter set that a key's attributes select. Empty if it is unknown, or the key type has no parameter sets.
+     * The parameter set that a key selects. Empty if it is unknown, or the key type has no parameter sets.
+     *
+     * @param curve the value of {@code CKA_EC_PARAMS}
+     * @param wanted the value of {@code CKA_PARAMETER_SET}, or 0
      */
-    public static Optional<ParameterSet> of(KeyType keyType, Attributes key) {
-        Optional<Octets> curve = key.bytes(AttributeType.EC_PARAMS);
-        long wanted = key.number(AttributeType.PARAMETER_SET).orElse(0L);
+    public static Optional<ParameterSet> selectedBy(KeyType keyType, Optional<Octets> curve, long wanted) {
         return first(set -> set.keyType == keyType
                 && (set.isCurve()
                         ? curve.equals(Optional.of(set.identifier)) || curve.equals(Optional.of(set.name))

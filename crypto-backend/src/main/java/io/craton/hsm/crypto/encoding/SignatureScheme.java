@@ -7,7 +7,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
@@ -45,7 +44,7 @@ public record SignatureScheme(Mechanism mechanism, Octets algorithm) {
             });
         }
         return Optional.ofNullable(PURE.get(type))
-                .flatMap(mechanism -> ParameterSet.of(type, key).map(set -> of(mechanism, set.identifier())));
+                .flatMap(mechanism -> key.parameterSet(type).map(set -> of(mechanism, set.identifier())));
     }
 
     private static SignatureScheme of(Mechanism mechanism, Octets content) {

@@ -100,7 +100,7 @@ public final class KeyLoader implements AutoCloseable {
     }
 
     private Outcome<UsableKey> parseOctets(KeyType type, Attributes facts) {
-        Optional<ParameterSet> set = ParameterSet.of(type, facts);
+        Optional<ParameterSet> set = facts.parameterSet(type);
         Optional<byte[]> value = set.flatMap(named -> OctetKeyEncoding.publicValue(named, facts));
         return value.isEmpty()
                 ? Outcome.refused(Fault.TEMPLATE_INCOMPLETE)

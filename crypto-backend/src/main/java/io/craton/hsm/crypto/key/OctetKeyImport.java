@@ -36,7 +36,7 @@ public final class OctetKeyImport {
     }
 
     Outcome<KeyImport> importPublic(KeyType type, Attributes attributes) {
-        Optional<ParameterSet> set = ParameterSet.of(type, attributes);
+        Optional<ParameterSet> set = attributes.parameterSet(type);
         if (set.isEmpty()) {
             return Outcome.refused(Fault.TEMPLATE_INCOMPLETE);
         }
@@ -60,7 +60,7 @@ public final class OctetKeyImport {
     }
 
     Outcome<KeyImport> importPrivate(KeyType type, Attributes attributes, Map<AttributeType, Secret> material) {
-        Optional<ParameterSet> set = ParameterSet.of(type, attributes);
+        Optional<ParameterSet> set = attributes.parameterSet(type);
         Optional<byte[]> seed = copy(material.get(AttributeType.SEED));
         Optional<byte[]> value = copy(material.get(AttributeType.VALUE));
         if (set.isEmpty() || seed.isEmpty() && value.isEmpty()) {

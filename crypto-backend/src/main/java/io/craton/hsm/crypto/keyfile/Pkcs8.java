@@ -36,7 +36,7 @@ final class Pkcs8 {
         if (type == KeyType.EC) {
             return ec(key);
         }
-        ParameterSet set = ParameterSet.of(type, attributes).orElseThrow();
+        ParameterSet set = attributes.parameterSet(type).orElseThrow();
         AttributeType source =
                 key.keyMaterial().containsKey(AttributeType.SEED) ? AttributeType.SEED : AttributeType.VALUE;
         return material(key, source).withBytes(value -> OctetKeyEncoding.pkcs8(set, value));

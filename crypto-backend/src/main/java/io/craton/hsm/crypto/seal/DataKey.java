@@ -1,9 +1,9 @@
 package io.craton.hsm.crypto.seal;
 
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import java.security.MessageDigest;
+import java.util.function.Consumer;
 
 /** The 32-byte random key that seals the private objects of a token. Owns its secret. Thread-safe. */
 public final class DataKey implements AutoCloseable {
@@ -20,9 +20,10 @@ public final class DataKey implements AutoCloseable {
         this.sealer = new RootSealer(bytes, SEAL_PURPOSE, "token");
     }
 
-    public static DataKey generate(CryptoModule module) {
+    /** @param random fills an array from the module's random generator */
+    public static DataKey generate(Consumer<byte[]> random) {
         byte[] key = new byte[BYTES];
-        module.random(key);
+        random.accept(key);
         return new DataKey(SecretMemory.ofProcess().take(key));
     }
 

@@ -96,7 +96,7 @@ class OctetKeyTest {
         KeyImport unwrapped = done(MODULE.importPkcs8(set.keyType(), pair.material()));
         assertThat(Secrets.equal(unwrapped.material().orElseThrow(), pair.material()))
                 .isTrue();
-        assertThat(ParameterSet.of(set.keyType(), unwrapped.facts())).contains(set);
+        assertThat(unwrapped.facts().parameterSet(set.keyType())).contains(set);
         assertThat(unwrapped.facts().has(AttributeType.VALUE)).isFalse();
         KeyImport open = done(MODULE.importKey(ObjectClass.PUBLIC_KEY, set.keyType(), pair.open(), Map.of()));
         assertThat(pair.open().matches(open.facts())).isTrue();

@@ -56,7 +56,7 @@ class PinWrapTest {
     @Test
     void unwrapsADataKeyWithItsPinOnly() {
         try (CryptoModule module = CryptoModule.open(new CryptoSettings(Optional.empty()));
-                DataKey key = DataKey.generate(module);
+                DataKey key = DataKey.generate(module::random);
                 Secret pin = pin("1234");
                 Secret other = pin("1235")) {
             PinWrap.WrappedKey wrapped = PinWrap.JDK.wrap(key, pin, FEW);

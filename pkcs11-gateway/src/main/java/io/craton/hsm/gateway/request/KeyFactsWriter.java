@@ -57,7 +57,7 @@ final class KeyFactsWriter {
                         .map(NamedCurve::coordinateBytes)
                         .orElse(0);
             case OCTETS ->
-                ParameterSet.of(keyType, facts).map(ParameterSet::outputBytes).orElse(0);
+                facts.parameterSet(keyType).map(ParameterSet::outputBytes).orElse(0);
             // An HSS public key does not determine the length of its signatures.
             case STATEFUL ->
                 StatefulScheme.of(facts).map(StatefulScheme::signatureBytes).orElse(0);

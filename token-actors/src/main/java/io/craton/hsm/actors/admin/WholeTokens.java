@@ -1,10 +1,9 @@
 package io.craton.hsm.actors.admin;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.edge.TokenClient;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.token.LoginSecretService;
-import io.craton.hsm.actors.token.TokenActor;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
@@ -20,7 +19,6 @@ import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenRestore;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.DataKey;
@@ -55,21 +53,9 @@ public final class WholeTokens {
                 : Decision.refused(Fault.ARGUMENTS_BAD);
     }
 
-    /** See {@link #inReplica(Consensus, SlotId)}. */
+    /** See {@link TokenJournal#inReplica}. */
     public TokenState inReplica(SlotId slot) {
-        return inReplica(consensus, slot);
-    }
-
-    /** The state of a token in this node's replica. It may be stale. */
-    public static TokenState inReplica(Consensus consensus, SlotId slot) {
-        TokenState state = TokenState.blank(slot);
-        for (Object persisted :
-                consensus.history(TokenActor.persistenceId(consensus, slot, HsmNode.groupOf(slot, consensus)))) {
-            state = persisted instanceof TokenState snapshot
-                    ? snapshot
-                    : TokenMachine.evolve(state, (TokenEvent) persisted);
-        }
-        return state;
+        return TokenJournal.inReplica(consensus, slot);
     }
 
     /**

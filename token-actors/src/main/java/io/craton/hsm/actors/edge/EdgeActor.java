@@ -1,7 +1,6 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.actors.token.TokenMessage;
@@ -66,7 +65,7 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
             case EdgeMessage.Invalidate it -> invalidate(it);
             case EdgeMessage.RecallUses it -> wiring.limits().recalled(it);
             case EdgeMessage.Evict it -> evict(it);
-            case EdgeMessage.Host(EdgeSession session, boolean hasJournal) -> host(session, hasJournal);
+            case EdgeMessage.Host it -> host(it);
             case EdgeMessage.Settled(SlotId slot, long stamp) -> {
                 if (isKnown(slot)) {
                     wiring.registry().token(slot).settled(stamp);
@@ -122,16 +121,16 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
         }
     }
 
-    private void host(EdgeSession session, boolean hasJournal) {
+    private void host(EdgeMessage.Host it) {
         Consensus consensus = wiring.consensus();
         ActorRef<SessionMessage> actor = getContext()
                 .spawnAnonymous(SessionActor.create(
                         consensus,
-                        session.handle(),
-                        HsmNode.groupOf(session.handle().slot(), consensus),
-                        !hasJournal,
-                        session.changes()));
+                        it.session(),
+                        consensus.groupOf(it.session().slot()),
+                        !it.hasJournal(),
+                        it.listener()));
         getContext().watch(actor);
-        session.changes().hostedBy(actor);
+        it.started().accept(actor);
     }
 }

@@ -1,5 +1,7 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.actors.session.SessionListener;
+import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.wire.ClusterMessage;
 import io.craton.hsm.core.id.ApplicationId;
@@ -11,6 +13,7 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A message to a node's edge actor. */
@@ -52,7 +55,12 @@ public sealed interface EdgeMessage extends ClusterMessage {
             implements EdgeMessage {}
 
     /** Starts a session's actor on this node. Never sent to another node. */
-    record Host(EdgeSession session, boolean hasJournal) implements EdgeMessage {}
+    record Host(
+            SessionHandle session,
+            boolean hasJournal,
+            SessionListener listener,
+            Consumer<ActorRef<SessionMessage>> started)
+            implements EdgeMessage {}
 
     /** Internal: renews the leases in use. */
     enum Renew implements EdgeMessage {

@@ -38,7 +38,7 @@ final class ReceiptKeys {
 
     /** A new key in its stored form. */
     Octets generate(SessionHandle session) {
-        try (DataKey key = DataKey.generate(crypto)) {
+        try (DataKey key = DataKey.generate(crypto::random)) {
             return kept.seal(key.bytes(), SealContext.ofReceiptKey(session));
         }
     }

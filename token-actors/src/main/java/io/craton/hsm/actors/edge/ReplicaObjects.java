@@ -2,9 +2,8 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.MinorityPolicy;
-import io.craton.hsm.actors.admin.WholeTokens;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -51,7 +50,7 @@ final class ReplicaObjects implements AutoCloseable {
     }
 
     private boolean isWithoutMajority(SlotId slot) {
-        return consensus.isWithoutMajority(HsmNode.groupOf(slot, consensus));
+        return consensus.isWithoutMajority(consensus.groupOf(slot));
     }
 
     /**
@@ -82,7 +81,7 @@ final class ReplicaObjects implements AutoCloseable {
     }
 
     private NavigableMap<ObjectHandle, EdgeObject> read(SlotId slot) {
-        TokenState state = WholeTokens.inReplica(consensus, slot);
+        TokenState state = TokenJournal.inReplica(consensus, slot);
         NavigableMap<ObjectHandle, EdgeObject> shown = new TreeMap<>();
         for (StoredObject stored : state.objects().values()) {
             if (!stored.isPrivate() && state.identity().isPresent()) {

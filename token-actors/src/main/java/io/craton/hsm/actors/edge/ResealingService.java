@@ -2,10 +2,9 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.Resealer;
-import io.craton.hsm.actors.token.TokenActor;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.id.ApplicationId;
@@ -55,7 +54,7 @@ public final class ResealingService {
                     slot,
                     deadline,
                     replyTo -> new TokenMessage.SealAgain(
-                            journals.contains(TokenActor.persistenceId(consensus, slot, group)),
+                            journals.contains(TokenJournal.persistenceId(consensus, slot, group)),
                             sessions.stream()
                                     .filter(session -> session.slot().equals(slot))
                                     .limit(TokenMessage.SealAgain.MAX_SESSIONS)
@@ -91,7 +90,7 @@ public final class ResealingService {
         }
         long left = 0;
         for (EdgeSession session : registry.residencies().sessions()) {
-            if (HsmNode.groupOf(session.handle().slot(), consensus) == group) {
+            if (consensus.groupOf(session.handle().slot()) == group) {
                 boolean thenSnapshot =
                         journals.contains(SessionActor.persistenceId(consensus, session.handle(), group));
                 long objects = seals.count(session.state());

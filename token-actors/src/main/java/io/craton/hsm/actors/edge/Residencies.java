@@ -249,7 +249,7 @@ final class Residencies implements EdgeSession.Host {
         sessions.put(handle, session);
         owners.emptyOf(application).remove(handle);
         EdgeSession former = writers.put(handle, session);
-        EdgeMessage.Host host = new EdgeMessage.Host(session, isTakeOver);
+        EdgeMessage.Host host = hosting(session, isTakeOver);
         if (former == null) {
             edge.resultNow().tell(host);
         } else {
@@ -258,6 +258,10 @@ final class Residencies implements EdgeSession.Host {
             former.changes().leave();
         }
         return session;
+    }
+
+    private static EdgeMessage.Host hosting(EdgeSession session, boolean hasJournal) {
+        return new EdgeMessage.Host(session.handle(), hasJournal, session.changes(), session.changes()::hostedBy);
     }
 
     /** @param livesOn whether the application may continue the session elsewhere */
@@ -273,7 +277,7 @@ final class Residencies implements EdgeSession.Host {
     @Override
     public void restart(EdgeSession session) {
         CompletableFuture.delayedExecutor(RESTART_PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> edge.resultNow().tell(new EdgeMessage.Host(session, true)));
+                .execute(() -> edge.resultNow().tell(hosting(session, true)));
     }
 
     @Override

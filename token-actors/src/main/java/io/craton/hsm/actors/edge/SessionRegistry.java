@@ -2,7 +2,6 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
@@ -111,7 +110,7 @@ final class SessionRegistry {
 
     /** A session that has used receipts may have objects that are not in the journal. */
     private boolean isEmpty(SessionHandle session) {
-        SessionState state = SessionActor.inReplica(consensus, session, HsmNode.groupOf(session.slot(), consensus));
+        SessionState state = SessionActor.inReplica(consensus, session, consensus.groupOf(session.slot()));
         return state.objects().isEmpty() && state.receipts().isEmpty();
     }
 

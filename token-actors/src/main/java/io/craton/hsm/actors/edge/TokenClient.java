@@ -1,7 +1,6 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.shard.NoMajorityException;
 import io.craton.hsm.actors.shard.ShardRouter;
@@ -71,7 +70,7 @@ public final class TokenClient {
             if (answer(reply, deadlineNanos) instanceof TokenReply.Slots(List<SlotId> slots)) {
                 found.addAll(slots);
             } else {
-                List<SlotId> known = slotsKnownHere(HsmNode.groupOf(first, consensus));
+                List<SlotId> known = slotsKnownHere(consensus.groupOf(first));
                 silent.addAll(known.isEmpty() ? List.of(first) : known);
             }
         });
@@ -116,13 +115,13 @@ public final class TokenClient {
 
     CompletionStage<TokenReply> askLater(
             SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return router.ask(HsmNode.groupOf(slot, consensus), slot.value(), message, deadlineNanos);
+        return router.ask(consensus.groupOf(slot), slot.value(), message, deadlineNanos);
     }
 
     /** Retries until there is a reply, even without a majority. Fails only if this node stops. */
     CompletionStage<TokenReply> askUntilAnswered(SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
         return router.<TokenReply>askPatiently(
-                        HsmNode.groupOf(slot, consensus), slot.value(), message, System.nanoTime() + ROUND.toNanos())
+                        consensus.groupOf(slot), slot.value(), message, System.nanoTime() + ROUND.toNanos())
                 .exceptionallyCompose(failure -> failure instanceof TimeoutException
                         ? askUntilAnswered(slot, message)
                         : CompletableFuture.failedStage(failure));
@@ -139,7 +138,7 @@ public final class TokenClient {
     }
 
     boolean isWithoutMajority(SlotId slot) {
-        return consensus.isWithoutMajority(HsmNode.groupOf(slot, consensus));
+        return consensus.isWithoutMajority(consensus.groupOf(slot));
     }
 
     /** The fault to report when a token does not answer. */

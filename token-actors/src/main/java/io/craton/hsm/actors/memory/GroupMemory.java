@@ -1,8 +1,7 @@
 package io.craton.hsm.actors.memory;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
-import io.craton.hsm.actors.admin.WholeTokens;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.memory.TokenFootprint;
@@ -99,8 +98,8 @@ public final class GroupMemory {
         try {
             for (int number = 0; number < SlotId.MAX_SLOTS; number++) {
                 SlotId slot = new SlotId(number);
-                if (HsmNode.groupOf(slot, consensus) == group && !isCharged(slot)) {
-                    measured(slot, TokenFootprint.of(WholeTokens.inReplica(consensus, slot)));
+                if (consensus.groupOf(slot) == group && !isCharged(slot)) {
+                    measured(slot, TokenFootprint.of(TokenJournal.inReplica(consensus, slot)));
                 }
             }
             return true;

@@ -1,7 +1,6 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
@@ -175,7 +174,7 @@ public final class EndedSessions implements AutoCloseable {
     }
 
     private void attempt(SessionHandle session, int number) {
-        String id = SessionActor.persistenceId(consensus, session, HsmNode.groupOf(session.slot(), consensus));
+        String id = SessionActor.persistenceId(consensus, session, consensus.groupOf(session.slot()));
         CompletionStage<Void> forgotten;
         try {
             forgotten = consensus.forget(id);

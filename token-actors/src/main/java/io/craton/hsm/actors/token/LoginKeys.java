@@ -64,7 +64,7 @@ final class LoginKeys {
     }
 
     private LoginSecrets.Id generate(CryptoModule crypto) {
-        try (DataKey secret = DataKey.generate(crypto)) {
+        try (DataKey secret = DataKey.generate(crypto::random)) {
             return secrets.add(slot.value(), secret.bytes());
         }
     }

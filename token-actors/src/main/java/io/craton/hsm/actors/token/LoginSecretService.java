@@ -1,7 +1,6 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.wire.ClusterMessage;
@@ -194,7 +193,7 @@ public final class LoginSecretService implements AutoCloseable {
     }
 
     private List<String> voters(SlotId slot) {
-        int group = HsmNode.groupOf(slot, consensus);
+        int group = consensus.groupOf(slot);
         return system.settings().names().stream()
                 .filter(node -> consensus.isVoter(group, node))
                 .toList();

@@ -51,14 +51,14 @@ final class NewPins {
 
     /** Slow. */
     TokenCommand initialization(TokenMessage.InitializeToken it, boolean blank) {
-        try (DataKey key = DataKey.generate(crypto)) {
+        try (DataKey key = DataKey.generate(crypto::random)) {
             return new TokenCommand.InitializeToken(it.cause(), blank, it.label(), newSerial(), wrap(key, it.soPin()));
         }
     }
 
     /** Slow. */
     TokenCommand creation(TokenMessage.CreateToken it) {
-        try (DataKey key = DataKey.generate(crypto)) {
+        try (DataKey key = DataKey.generate(crypto::random)) {
             return new TokenCommand.CreateToken(
                     it.cause(),
                     it.replaces(),

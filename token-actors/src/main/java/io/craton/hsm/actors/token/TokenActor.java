@@ -1,8 +1,8 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.crypto.PinScheduler;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
@@ -113,11 +113,6 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 Behaviors.withTimers(timers -> new TokenActor(environment, slot, group, tenure, context, timers)));
     }
 
-    /** The persistence id of the token in {@code slot}. */
-    public static String persistenceId(Consensus consensus, SlotId slot, int group) {
-        return consensus.residentId(group, "token-" + slot.value());
-    }
-
     private TokenActor(
             TokenEnvironment environment,
             SlotId slot,
@@ -125,7 +120,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             Tenure tenure,
             ActorContext<TokenMessage> context,
             TimerScheduler<TokenMessage> timers) {
-        super(PersistenceId.ofUniqueId(persistenceId(environment.consensus(), slot, group)));
+        super(PersistenceId.ofUniqueId(TokenJournal.persistenceId(environment.consensus(), slot, group)));
         this.environment = environment;
         this.slot = slot;
         this.term = tenure.term();

@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.shard.ShardMessage;
 import io.craton.hsm.actors.shard.SlotBehavior;
 import io.craton.hsm.actors.shard.Tenure;
@@ -13,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 public record TokenBehavior(TokenEnvironment environment) implements SlotBehavior<TokenMessage> {
     @Override
     public Behavior<TokenMessage> create(SlotId slot, Tenure tenure, ActorContext<ShardMessage> guardian) {
-        return TokenActor.create(environment, slot, HsmNode.groupOf(slot, environment.consensus()), tenure);
+        return TokenActor.create(environment, slot, environment.consensus().groupOf(slot), tenure);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.Consensus;
-import io.craton.hsm.actors.HsmNode;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenState;
@@ -40,7 +40,7 @@ public final class TokenDirectory {
     public List<SlotId> slotsOf(int group) {
         return IntStream.range(0, slots)
                 .mapToObj(SlotId::new)
-                .filter(slot -> HsmNode.groupOf(slot, consensus) == group)
+                .filter(slot -> consensus.groupOf(slot) == group)
                 .toList();
     }
 
@@ -48,7 +48,7 @@ public final class TokenDirectory {
     public List<SlotId> written(int group) {
         List<SlotId> all = slotsOf(group);
         for (SlotId slot : all) {
-            if (!written.contains(slot) && consensus.isWritten(TokenActor.persistenceId(consensus, slot, group))) {
+            if (!written.contains(slot) && consensus.isWritten(TokenJournal.persistenceId(consensus, slot, group))) {
                 written.add(slot);
             }
         }

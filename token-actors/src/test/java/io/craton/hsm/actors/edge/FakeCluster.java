@@ -340,7 +340,7 @@ public final class FakeCluster implements AutoCloseable {
         ActorSystem<?> leader = system(consensus.leader()).system();
         ActorRef<ShardMessage> guardian = ActorRefResolver.get(leader)
                 .resolveActorRef(leader.address() + "/user/shard-"
-                        + HsmNode.groupOf(slot, consensus.viewOf(consensus.leader())));
+                        + consensus.viewOf(consensus.leader()).groupOf(slot));
         return AskPattern.<ShardMessage, TokenReply>ask(
                         guardian,
                         replyTo -> new ToSlot(slot.value(), message.apply(replyTo)),

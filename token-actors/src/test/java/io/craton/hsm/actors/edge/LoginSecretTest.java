@@ -4,7 +4,7 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.actors.admin.WholeTokens;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -50,7 +50,7 @@ class LoginSecretTest {
 
     @Test
     void erasesWhatOpensTheRecordsOfALoginAfterTheLastLogout() {
-        TokenState loggedIn = WholeTokens.inReplica(cluster.consensus().viewOf("n1"), slot);
+        TokenState loggedIn = TokenJournal.inReplica(cluster.consensus().viewOf("n1"), slot);
         cluster.eraseUnneededLoginSecrets();
         cluster.wholeTokens("n2").dataKey(loggedIn).orElseThrow().close();
 
@@ -98,7 +98,8 @@ class LoginSecretTest {
         cluster.consensus().lead("n2");
 
         signsAfterANewLogin();
-        assertThat(WholeTokens.inReplica(cluster.consensus().viewOf("n2"), slot).login(application.id()))
+        assertThat(TokenJournal.inReplica(cluster.consensus().viewOf("n2"), slot)
+                        .login(application.id()))
                 .isEmpty();
     }
 

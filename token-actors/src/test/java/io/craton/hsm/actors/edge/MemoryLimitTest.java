@@ -10,8 +10,8 @@ import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.Input;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.Peer;
-import io.craton.hsm.actors.admin.WholeTokens;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.memory.HeapExchange;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.memory.NodeMemory.Budget;
@@ -187,7 +187,7 @@ class MemoryLimitTest {
     void refusesToRestoreATokenThatHasNoRoom() {
         SessionHandle session = greedy.open(slot);
         List<ObjectHandle> objects = untilFull(() -> create(greedy, session, true));
-        TokenState backup = WholeTokens.inReplica(cluster.consensus().viewOf("n1"), slot);
+        TokenState backup = TokenJournal.inReplica(cluster.consensus().viewOf("n1"), slot);
         SlotId target = cluster.freshSlot();
         RequestId by = greedy.call().request();
         ObjectHandle following = ObjectHandle.ofToken(backup.objectCounter() + 1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.HsmRequest;
-import io.craton.hsm.actors.token.TokenActor;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -55,7 +55,7 @@ class ResealingServiceTest {
         byte[] bySession = hmac(application, session, ofSession);
 
         cluster.replaceKey();
-        String id = TokenActor.persistenceId(cluster.consensus().viewOf("n1"), slot, GROUP);
+        String id = TokenJournal.persistenceId(cluster.consensus().viewOf("n1"), slot, GROUP);
         long before = cluster.log().last(id);
         assertThat(cluster.sealing("n2").sessions(GROUP, List.of())).isPositive();
         assertThat(cluster.sealing("n1").tokens(GROUP, List.of())).hasValue(0);

@@ -446,7 +446,7 @@ class PinServiceTest {
     /** Always wraps the same data key, with the minimum number of iterations. */
     private static WrappedSecret wrapped(String pin) {
         try (Secret secret = secret(pin);
-                DataKey key = DataKey.generate(CRYPTO)) {
+                DataKey key = DataKey.generate(CRYPTO::random)) {
             PinWrap.WrappedKey wrapped = CRYPTO.pinWrap().wrap(key, secret, PinWrap.MIN_ITERATIONS);
             return new WrappedSecret(wrapped.salt(), wrapped.iterations(), wrapped.blob());
         }

@@ -35,9 +35,9 @@ class PinVerifierTest {
     private final ObjectVault vault =
             new ObjectVault(SLOT, clusterKey, new LoginKeys(SLOT, clusterKey, LoginSecrets.inMemory(), _ -> {}));
     private final PinVerifier verifier = new PinVerifier(CRYPTO.pinWrap(), clusterKey, vault);
-    private final DataKey wrappedKey = DataKey.generate(CRYPTO);
+    private final DataKey wrappedKey = DataKey.generate(CRYPTO::random);
     /** Differs from the key that the PIN opens, so that the test can tell where the result came from. */
-    private final DataKey loginKey = DataKey.generate(CRYPTO);
+    private final DataKey loginKey = DataKey.generate(CRYPTO::random);
 
     private final TokenState loggedOut = TokenMachine.evolve(
             TokenState.blank(SLOT), new TokenEvent.TokenInitialized(CAUSE, "label", "serial", wrap("right pin")));

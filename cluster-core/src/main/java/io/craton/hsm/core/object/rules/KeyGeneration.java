@@ -145,7 +145,8 @@ final class KeyGeneration {
             case RSA -> rsa(mechanism, publicKey);
             case EC -> ec(mechanism, publicKey);
             case OCTETS ->
-                ParameterSet.of(keyType, publicKey)
+                publicKey
+                        .parameterSet(keyType)
                         .<Outcome<Wanted>>map(set -> Outcome.done(new Wanted.Octet(set)))
                         .orElseGet(() -> Outcome.refused(OctetKeyRules.withoutParameters(keyType)));
             case STATEFUL -> StatefulKeyRules.wanted(keyType, publicKey, privateKey);

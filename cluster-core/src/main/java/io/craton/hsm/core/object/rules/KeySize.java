@@ -5,7 +5,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
-import io.craton.hsm.core.object.ParameterSet;
 import java.util.OptionalInt;
 
 /** The size of a key in the unit PKCS#11 counts its type in: bits for RSA and curves, bytes for the others. Stateful keys have none, which is 0. */
@@ -49,7 +48,7 @@ final class KeySize {
     }
 
     private static OptionalInt setSize(KeyType type, Attributes key) {
-        return ParameterSet.of(type, key).map(set -> OptionalInt.of(set.size())).orElse(OptionalInt.empty());
+        return key.parameterSet(type).map(set -> OptionalInt.of(set.size())).orElse(OptionalInt.empty());
     }
 
     private static OptionalInt number(Attributes key, AttributeType type) {

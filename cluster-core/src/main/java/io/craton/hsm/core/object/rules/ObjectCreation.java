@@ -11,7 +11,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule.Occasion;
 import io.craton.hsm.core.secret.Secret;
@@ -64,7 +63,7 @@ final class ObjectCreation {
         KeyType keyType = given.keyType().orElseThrow();
         boolean isKnown = keyType == KeyType.EC
                 ? given.bytes(AttributeType.EC_PARAMS).flatMap(NamedCurve::of).isPresent()
-                : ParameterSet.of(keyType, given).isPresent();
+                : given.parameterSet(keyType).isPresent();
         return isKnown ? Optional.empty() : Optional.of(Fault.CURVE_NOT_SUPPORTED);
     }
 

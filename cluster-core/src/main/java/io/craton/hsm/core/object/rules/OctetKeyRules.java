@@ -25,7 +25,7 @@ final class OctetKeyRules {
     }
 
     static Optional<Fault> refusal(KeyType keyType, Attributes given, Map<AttributeType, Secret> material) {
-        Optional<ParameterSet> named = ParameterSet.of(keyType, given);
+        Optional<ParameterSet> named = given.parameterSet(keyType);
         if (named.isEmpty()) {
             return Optional.of(withoutParameters(keyType));
         }

@@ -31,7 +31,7 @@ final class PublicHalf {
                 .bytes(AttributeType.MODULUS)
                 .ifPresent(modulus ->
                         facts.put(AttributeType.MODULUS_BITS, new BigInteger(1, modulus.toByteArray()).bitLength()));
-        Optional<ParameterSet> octets = privateKey.keyType().flatMap(type -> ParameterSet.of(type, privateKey));
+        Optional<ParameterSet> octets = privateKey.keyType().flatMap(type -> privateKey.parameterSet(type));
         if (octets.isPresent()) {
             PublicPoint.inInfo(privateKey, octets.get().publicBytes())
                     .ifPresent(value ->

@@ -24,7 +24,7 @@ final class PublicPoint {
                     () -> inInfo(key, 1 + 2 * curve.get().coordinateBytes()).map(PublicPoint::octetString));
         }
         return key.keyType()
-                .flatMap(type -> ParameterSet.of(type, key))
+                .flatMap(type -> key.parameterSet(type))
                 .filter(ParameterSet::isCurve)
                 .flatMap(set -> own.or(() -> inInfo(key, set.publicBytes())))
                 .map(PublicPoint::octetString);

@@ -55,8 +55,8 @@ final class OctetKeyRulesTest {
     void generatesAPairOfEverySetWithItsParametersOnBothKeys(ParameterSet set) {
         KeyPairAttributes pair = done(generated(generating(set), parameters(set)));
         assertThat(pair.wanted()).isEqualTo(new Wanted.Octet(set));
-        assertThat(ParameterSet.of(set.keyType(), pair.publicKey())).contains(set);
-        assertThat(ParameterSet.of(set.keyType(), pair.privateKey())).contains(set);
+        assertThat(pair.publicKey().parameterSet(set.keyType())).contains(set);
+        assertThat(pair.privateKey().parameterSet(set.keyType())).contains(set);
     }
 
     @Test

@@ -165,7 +165,7 @@ public record KeyEntry(
                                 .map(curve -> " " + curve)
                                 .orElse("");
             case OCTETS ->
-                ParameterSet.of(type, key)
+                key.parameterSet(type)
                         .map(ParameterSet::name)
                         .orElse(type.name())
                         .replace('_', '-')

@@ -22,9 +22,6 @@ import java.util.function.Function;
 
 /** The records of all nodes, their export, and the integrity status of the logs. Thread-safe. */
 final class AuditPages implements Area {
-    /** Query parameter that makes the page poll for new records. */
-    static final String FOLLOW = "follow";
-
     /** Rows have several lines on a phone. */
     static final int ROWS = 12;
 
@@ -59,7 +56,7 @@ final class AuditPages implements Area {
         shown.entrySet()
                 .removeIf(it ->
                         it.getValue().isEmpty() || !FILTERS.contains(it.getKey()) && !TIMES.contains(it.getKey()));
-        boolean follows = parameters.queryParam(FOLLOW).isPresent();
+        boolean follows = parameters.queryParam(PageRequest.FOLLOW).isPresent();
         parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
         return search(request, frame, query, ROWS, SEARCH_TIME, found -> {
             Map<String, Object> values = Map.of("found", found, "query", shown, "paged", query.containsKey("cursor"));

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  *     type
  */
 record PageRequest(Map<String, String> path, Map<String, String> query, boolean part) {
+    /** The query parameter of a page that follows the audit log. */
+    static final String FOLLOW = "follow";
+
     static PageRequest of(Context context) {
         return new PageRequest(
                 context.pathParamMap(),
@@ -30,7 +33,7 @@ record PageRequest(Map<String, String> path, Map<String, String> query, boolean 
 
     /** Whether this is an automatic poll by a page in follow mode. */
     static boolean isPolling(Context context) {
-        return isPart(context) && context.queryParam(AuditPages.FOLLOW) != null;
+        return isPart(context) && context.queryParam(FOLLOW) != null;
     }
 
     /** Returns a path parameter. */

@@ -52,9 +52,9 @@ final class ApiJson {
                 .build();
         mapper.getFactory()
                 .setStreamReadConstraints(StreamReadConstraints.builder()
-                        .maxDocumentLength(Dispatcher.MAX_BODY_BYTES)
+                        .maxDocumentLength(HttpsServer.MAX_BODY_BYTES)
                         .maxNestingDepth(16)
-                        .maxStringLength(Dispatcher.MAX_BODY_BYTES)
+                        .maxStringLength(HttpsServer.MAX_BODY_BYTES)
                         .maxNumberLength(20)
                         .build());
         return mapper;

@@ -75,16 +75,16 @@ public final class ApiListener implements AutoCloseable {
     private static void serve(Dispatcher dispatcher, Route<?, ?> route, Context context) throws IOException {
         byte[] body;
         try (InputStream in = context.bodyInputStream()) {
-            body = in.readNBytes(Dispatcher.MAX_BODY_BYTES + 1);
+            body = in.readNBytes(HttpsServer.MAX_BODY_BYTES + 1);
         }
-        if (body.length > Dispatcher.MAX_BODY_BYTES) {
+        if (body.length > HttpsServer.MAX_BODY_BYTES) {
             Arrays.fill(body, (byte) 0);
             answer(
                     context,
                     dispatcher.unknown(
                             context.ip(),
                             ProblemKind.TOO_LARGE,
-                            "The request body exceeds the limit of " + Dispatcher.MAX_BODY_BYTES + " bytes."));
+                            "The request body exceeds the limit of " + HttpsServer.MAX_BODY_BYTES + " bytes."));
             return;
         }
         answer(context, dispatcher.serve(route, request(context, body)));

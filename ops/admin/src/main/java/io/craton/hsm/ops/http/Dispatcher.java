@@ -29,9 +29,6 @@ import org.slf4j.LoggerFactory;
  * authentication, permission check, idempotency key, parsing, and the route's handler. Thread-safe.
  */
 final class Dispatcher {
-    /** The largest API request is a template that contains a certificate. */
-    static final int MAX_BODY_BYTES = 64 * 1024;
-
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
     private static final Duration DEADLINE = Duration.ofSeconds(15);
 

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * thread. Thread-safe.
  */
 public final class HttpsServer implements AutoCloseable {
+    /** The largest API request is a template that contains a certificate. */
+    static final int MAX_BODY_BYTES = 64 * 1024;
+
     private static final int MAX_CONCURRENT_TASKS = 96;
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final Duration IDLE = Duration.ofSeconds(30);
@@ -80,7 +83,7 @@ public final class HttpsServer implements AutoCloseable {
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
-        config.http.maxRequestSize = Dispatcher.MAX_BODY_BYTES;
+        config.http.maxRequestSize = MAX_BODY_BYTES;
         config.http.prefer405over404 = true;
         config.jetty.threadPool = new VirtualThreadPool(MAX_CONCURRENT_TASKS);
         config.jetty.addConnector((server, http) -> connector(server, http, settings));

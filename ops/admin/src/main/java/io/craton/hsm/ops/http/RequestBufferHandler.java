@@ -27,7 +27,7 @@ final class RequestBufferHandler extends Handler.Wrapper {
     static Handler.Wrapper create() {
         // An oversized request is passed on and refused by the next handler.
         return new RequestBufferHandler(new EagerContentHandler(
-                new Arrived(), new RetainedContentLoaderFactory(2L * Dispatcher.MAX_BODY_BYTES, -1, false)));
+                new Arrived(), new RetainedContentLoaderFactory(2L * HttpsServer.MAX_BODY_BYTES, -1, false)));
     }
 
     @Override

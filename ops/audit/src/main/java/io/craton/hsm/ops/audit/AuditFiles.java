@@ -96,20 +96,10 @@ public final class AuditFiles {
      * @param last the sequence number of the last durable record
      * @param growing the segments that are being appended to
      */
-    private AuditFiles(Path directory, LongSupplier last, List<Supplier<Optional<Segment>>> growing) {
+    AuditFiles(Path directory, LongSupplier last, List<Supplier<Optional<Segment>>> growing) {
         this.directory = directory;
         this.last = last;
         this.growing = growing;
-    }
-
-    /** @param treeCopy the newest segment of this node's copy of the audit tree */
-    static AuditFiles of(Path directory, AuditLog log, Supplier<Optional<Segment>> treeCopy) {
-        return new AuditFiles(directory, () -> log.head().sequence(), List.of(log::newest, treeCopy));
-    }
-
-    /** Without a copy of the tree. */
-    static AuditFiles of(Path directory, AuditLog log) {
-        return new AuditFiles(directory, () -> log.head().sequence(), List.of(log::newest));
     }
 
     /** For a directory that is not being written to or followed. */

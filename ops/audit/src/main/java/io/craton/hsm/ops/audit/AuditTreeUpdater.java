@@ -257,7 +257,7 @@ public final class AuditTreeUpdater implements AutoCloseable {
 
     /** Returns read access to the files in {@code directory}, including the tree copy. The result is thread-safe. */
     public AuditFiles files(Path directory, AuditLog log) {
-        return AuditFiles.of(directory, log, copy::newest);
+        return new AuditFiles(directory, () -> log.head().sequence(), List.of(log::newest, copy::newest));
     }
 
     /** Why this node is not updating the tree; empty if it is. */

@@ -60,7 +60,7 @@ public final class MemoryTrail implements AuditTrail {
 
     /** A service for a log that is still being written. */
     public static AuditLogService service(Path directory, AuditLog log) {
-        return service(directory, AuditFiles.of(directory, log));
+        return service(directory, new AuditFiles(directory, () -> log.head().sequence(), List.of(log::newest)));
     }
 
     /** The cluster has a second node, which does not answer. */

@@ -34,7 +34,7 @@ import picocli.CommandLine.ScopeType;
             "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node"
                     + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding; 11 migration incomplete."
         })
-public final class AdminCli {
+public final class AdminCli implements GlobalOptions {
     @Option(
             names = "--endpoint",
             scope = ScopeType.INHERIT,
@@ -207,20 +207,18 @@ public final class AdminCli {
         return PlainText.of(String.valueOf(failure instanceof CliException ? failure.getMessage() : failure));
     }
 
-    OutputFormat output() {
+    @Override
+    public OutputFormat output() {
         return output;
     }
 
-    Path configFile() {
+    @Override
+    public Path configFile() {
         return config == null ? ConnectionSettings.defaultFile(System.getenv()) : config;
     }
 
-    /** The sign-in token is stored next to the settings file. */
-    SavedSignIn savedSignIn() {
-        return new SavedSignIn(configFile().toAbsolutePath().resolveSibling("admin.token"));
-    }
-
-    ConnectionSettings connection() throws CliException {
+    @Override
+    public ConnectionSettings connection() throws CliException {
         Map<Key, String> options = new EnumMap<>(Key.class);
         put(options, Key.ENDPOINT, endpoint);
         put(options, Key.CA, ca);

@@ -23,8 +23,8 @@ abstract class AdminCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    final AdminCli options() {
-        return (AdminCli) spec.root().userObject();
+    final GlobalOptions options() {
+        return (GlobalOptions) spec.root().userObject();
     }
 
     final AdminClient client() throws CliException {

@@ -37,7 +37,7 @@ public final class TokenBackupKey implements AutoCloseable {
 
     /** Slow. The caller keeps ownership of the passphrase. */
     public static TokenBackupKey withPassphrase(CryptoModule crypto, Secret passphrase) {
-        DataKey key = DataKey.generate(crypto);
+        DataKey key = DataKey.generate(crypto::random);
         PinWrap.WrappedKey wrapped =
                 crypto.pass(() -> crypto.pinWrap().wrap(key, passphrase, PinWrap.DEFAULT_ITERATIONS));
         ByteBuffer slot = ByteBuffer.allocate(

@@ -117,7 +117,7 @@ public record TokenBackups(
 
     /** Reads the whole backup as a restore would, checks its keys, and changes nothing. */
     public TokenManifest verify(Path backup, TokenBackupKey key) throws BackupException {
-        try (DataKey unused = DataKey.generate(crypto)) {
+        try (DataKey unused = DataKey.generate(crypto::random)) {
             BackedUpObjects objects = objects(new SlotId(0), unused, key);
             return read(backup, key, objects, 0, it -> objects.checkKey(it, crypto), _ -> true);
         }
@@ -131,7 +131,7 @@ public record TokenBackups(
      */
     public Outcome<Outcome.Unit> restore(Path backup, TokenBackupKey key, TokenManifest manifest, Target target)
             throws BackupException {
-        try (DataKey dataKey = DataKey.generate(crypto)) {
+        try (DataKey dataKey = DataKey.generate(crypto::random)) {
             Identity identity = new Identity(
                     target.label(),
                     manifest.serial(),

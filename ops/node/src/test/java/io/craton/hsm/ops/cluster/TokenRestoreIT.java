@@ -145,7 +145,7 @@ class TokenRestoreIT {
         }
         Path file = directory.resolve("large.token");
         try (TokenBackupKey key = TokenBackupKey.withShares(node.crypto(), 2, 2);
-                DataKey dataKey = DataKey.generate(node.crypto());
+                DataKey dataKey = DataKey.generate(node.crypto()::random);
                 OutputStream out = Files.newOutputStream(file)) {
             new TokenBackups(node.tokens(), node.crypto(), node.key(), "other", "test", 0)
                     .write(token, dataKey, key, out);

@@ -8,7 +8,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectText;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.ops.cli.migration.SourceObject.Bytes;
 import io.craton.hsm.ops.cli.migration.SourceObject.Flag;
@@ -252,7 +251,7 @@ final class Conversion {
         }
         // SoftHSM2 gives keys for X25519 and X448 the type of Edwards keys.
         if (object.keyType().equals(Optional.of(KeyType.EC_EDWARDS))
-                && ParameterSet.of(KeyType.EC_MONTGOMERY, object).isPresent()) {
+                && object.parameterSet(KeyType.EC_MONTGOMERY).isPresent()) {
             adapted.put(KeyType.EC_MONTGOMERY);
             notes.add("its key type becomes CKK_EC_MONTGOMERY");
         }

@@ -1,0 +1,19 @@
+package io.craton.hsm.ops.cli;
+
+import java.nio.file.Path;
+
+/** The options that every command accepts. */
+interface GlobalOptions {
+    OutputFormat output();
+
+    /** The file with the connection settings. It need not exist. */
+    Path configFile();
+
+    /** The sign-in token is stored next to the settings file. */
+    default SavedSignIn savedSignIn() {
+        return new SavedSignIn(configFile().toAbsolutePath().resolveSibling("admin.token"));
+    }
+
+    /** The settings from the command line, the environment and the file. */
+    ConnectionSettings connection() throws CliException;
+}
