@@ -1,6 +1,6 @@
 # Adds nodes to, and removes nodes from, the running cluster in $home. Sourced by bin/craton.
 
-# The operator who may change the members: "demo" for "up", and for "init" of earlier versions.
+# The operator who may change the members: "demo" for "up", and "cluster-admin" for "init".
 default_operator() {
     if [ -e "$home/cluster.name" ] && [ ! -e "$home/operators/demo.pem" ]; then echo cluster-admin; else echo demo; fi
 }

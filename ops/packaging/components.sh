@@ -114,7 +114,7 @@ EOF
 # contain the tree.
 describe_contents() {
     local components own_artifacts
-    own_artifacts=$(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$build_tree/pom.xml" | tr / -)
+    own_artifacts=$(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$repo/pom.xml" | tr / -)
     components=$(list_components "$1")
     mkdir -p "$2"
     print_notices "$components" >"$2/THIRD-PARTY-NOTICES"

@@ -2,7 +2,6 @@
 # Functions for the build.sh of each part. Sourced by bin/package, which also sets:
 #
 #   repo, packaging   the source tree, and this directory
-#   build_tree        the source tree with the compiled programs; normally the same as repo
 #   output            where finished files go
 #   work              an empty directory of the current part, deleted afterwards
 #   cache             a directory that is kept between runs
@@ -80,14 +79,14 @@ link_runtime() {
 
 # Prints the class path of the program in ops/$1, with its jars in directory $2.
 staged_class_path() {
-    class_path "$1" "$build_tree" | tr : '\n' | awk -F / -v directory="$2" '!seen[$NF]++ { print directory "/" $NF }' | paste -sd :
+    class_path "$1" "$repo" | tr : '\n' | awk -F / -v directory="$2" '!seen[$NF]++ { print directory "/" $NF }' | paste -sd :
 }
 
 # Copies the jars of the program in ops/$1 to $2/lib, and writes its class path, relative to $2, to $2/$1.classpath.
 # Several programs can share one directory.
 stage_program() {
     local jars
-    mapfile -t jars < <(class_path "$1" "$build_tree" | tr : '\n' | sort -u)
+    mapfile -t jars < <(class_path "$1" "$repo" | tr : '\n' | sort -u)
     mkdir -p "$2/lib"
     install -m 644 -t "$2/lib" "${jars[@]}"
     staged_class_path "$1" lib >"$2/$1.classpath"
@@ -104,10 +103,9 @@ stage_node_programs() {
     local backend
     stage_runtime "$1/runtime" "$packaging/node/runtime.modules"
     stage_program node "$1"
-    # The build of an earlier version (--build) may have no setup program.
-    [ ! -d "$build_tree/ops/setup" ] || stage_program setup "$1"
+    stage_program setup "$1"
     stage_jvm_arguments "$1"
-    for backend in "$build_tree"/crypto-backend/target/backends/*/; do
+    for backend in "$repo"/crypto-backend/target/backends/*/; do
         install -D -m 644 -t "$1/backends/$(basename "$backend")" "$backend/provider.jar"
     done
     write_integrity_files "$1"/lib/*.jar "$1"/backends/*/provider.jar
@@ -130,7 +128,7 @@ packaging_program() {
     local program paths=()
     find_java
     for program in $1; do
-        paths+=("$(class_path "$program" "$build_tree")")
+        paths+=("$(class_path "$program" "$repo")")
     done
     "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" -cp "$(IFS=: && echo "${paths[*]}")" "${@:2}"
 }

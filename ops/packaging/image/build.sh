@@ -158,7 +158,7 @@ image_configuration() {
       "org.opencontainers.image.title": "Craton HSM",
       "org.opencontainers.image.description": "A clustered software HSM with a PKCS#11 interface",
       "org.opencontainers.image.version": "$version",
-      "org.opencontainers.image.revision": "$(git -C "$build_tree" rev-parse HEAD 2>/dev/null || true)",
+      "org.opencontainers.image.revision": "$(git -C "$repo" rev-parse HEAD 2>/dev/null || true)",
       "org.opencontainers.image.created": "$created",
       "org.opencontainers.image.licenses": "Apache-2.0"
     }

@@ -46,14 +46,13 @@ stage_installation() {
 # The demo and the training of the start-up cache are bin/craton. They have their own copy of the client library, so that
 # they work without the client package.
 stage_demo() {
-    local root=$1 native=$build_tree/pkcs11-gateway/target/native
+    local root=$1 native=$repo/pkcs11-gateway/target/native
     install -D -m 755 -t "$root/bin" "$repo"/bin/{craton,craton-admin}
     install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
     rm "$root"/bin/lib/bench-*.sh
     install -m 644 -t "$root/bin/lib" "$sources/layout.sh"
     install -D -s -m 755 -t "$root/demo" "$native/craton-token"
-    # An older build, given with --build, has no workload for the training.
-    [ ! -e "$native/craton-load" ] || install -s -m 755 -t "$root/demo" "$native/craton-load"
+    install -s -m 755 -t "$root/demo" "$native/craton-load"
     install -s -m 644 -t "$root/demo" "$native/libcraton_hsm.so"
     write_integrity_files "$root/demo/libcraton_hsm.so"
 }

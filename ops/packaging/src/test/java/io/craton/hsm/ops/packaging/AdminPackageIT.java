@@ -67,7 +67,7 @@ class AdminPackageIT {
         assertThat(machine.runAs("daemon", "root=" + root, "sh", "-c", REQUIRE_CACHE)
                         .succeeds()
                         .out())
-                .contains("picocli.CommandLine source: shared objects file")
+                .contains("com.fasterxml.jackson.databind.ObjectMapper source: shared objects file")
                 .contains("sun.security.ssl.SSLSocketImpl source: shared objects file");
     }
 

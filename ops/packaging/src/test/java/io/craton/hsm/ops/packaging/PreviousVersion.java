@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.craton.hsm.core.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The version that {@code ops/packaging/previous-version} names. */
 record PreviousVersion(String commit) {
-    /** The version of its packages. It only has to be lower than the current one. */
-    static final String NUMBER = "0.0.1";
 
     /** Skips the test if the commit is missing, as in a shallow clone or a source archive. */
     static PreviousVersion pinned() throws IOException {
@@ -25,18 +22,6 @@ record PreviousVersion(String commit) {
     /** The content of one of its source files. */
     String source(String path) {
         return git("show", commit + ":" + path).succeeds().out();
-    }
-
-    /** Its source tree, built with Maven. The first call on a machine takes minutes. */
-    Path build() {
-        String script =
-                Repository.resolve("ops/packaging/src/test/sh/build-commit").toString();
-        return Path.of(Result.of(script, commit).succeeds().out().strip());
-    }
-
-    /** Its programs in today's packaging. */
-    Path deb(String part) {
-        return Packages.deb(part, "--build", build().toString(), "--version", NUMBER);
     }
 
     private static Result git(String... arguments) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three nodes from the previous version and rolls them back, with the script in docs/operate/upgrading.md,
- * while applications use the previous and the current library. UpgradeIT covers raising the level.
+ * Upgrades three nodes from an {@link OlderBuild} and rolls them back, with the script in docs/operate/upgrading.md,
+ * while applications sign and generate keys. UpgradeIT covers raising the level.
  */
 @Tag("long")
 @Tag("own-cluster")
@@ -42,11 +42,11 @@ class RollingUpgradeIT {
     @TempDir
     private Path directory;
 
-    /** Has the current library and craton-admin. */
+    /** Has the library and craton-admin. */
     private RootFileSystem workstation;
 
-    /** Has the previous library. */
-    private RootFileSystem oldClient;
+    /** Has only the library. */
+    private RootFileSystem application;
 
     @AfterEach
     void stop() {
@@ -56,21 +56,22 @@ class RollingUpgradeIT {
     @Test
     void upgradesAndRollsBackWithoutAFailedCall() throws IOException {
         RootFileSystem.assumeAvailable();
-        Packages.assumePrograms("mvn", "gcc", "openssl", "curl");
-        PreviousVersion previous = PreviousVersion.pinned();
-        startSystems(previous);
-        createCluster(previous);
+        Packages.assumePrograms("gcc", "openssl", "curl");
+        Path older = OlderBuild.nodePackage();
+        startSystems(older);
+        createCluster();
         writeCommands();
         try {
             NODES.forEach(name -> run("craton-admin node wait " + name).succeeds());
+            await().atMost(Result.DEADLINE).until(() -> level() == OlderBuild.LEVEL);
             Load generator = startApplications();
             rollingInstall(Packages.deb("node-deb"), "n1");
             checkSafeToStopAmongOlderNodes();
             rollingInstall(Packages.deb("node-deb"), "n2", "n3");
             String madeByNewNodes = generator.awaitProgress();
-            // Leaves audit records of an operation that the previous version may not know.
+            assertThat(level()).as("the level is raised only by an operator").isEqualTo(OlderBuild.LEVEL);
             run("craton-admin support-bundle /root/support.zip").succeeds();
-            rollingInstall(previous.deb("node-deb"), "n1", "n2", "n3");
+            rollingInstall(older, "n1", "n2", "n3");
             checkNothingIsLost(generator, madeByNewNodes);
             checkAuditLogs();
         } catch (AssertionError | RuntimeException e) {
@@ -81,12 +82,12 @@ class RollingUpgradeIT {
         }
     }
 
-    private void startSystems(PreviousVersion previous) {
+    private void startSystems(Path older) {
         for (String name : NODES) {
-            nodes.put(name, start(RootFileSystem.named(name).systemd(), previous.deb("node-deb")));
+            nodes.put(name, start(RootFileSystem.named(name).systemd(), older));
         }
         workstation = start(RootFileSystem.named("workstation"), Packages.deb("client-deb"), Packages.deb("admin-deb"));
-        oldClient = start(RootFileSystem.named("old-client"), previous.deb("client-deb"));
+        application = start(RootFileSystem.named("application"), Packages.deb("client-deb"));
         Network network = new Network(systems.getFirst());
         systems.stream().skip(1).forEach(network::add);
     }
@@ -98,10 +99,9 @@ class RollingUpgradeIT {
         return system;
     }
 
-    /** The previous version creates the files, as it did for the clusters that users upgrade. */
-    private void createCluster(PreviousVersion previous) {
+    private void createCluster() {
         Path home = directory.resolve("cluster");
-        String craton = previous.build().resolve("bin/craton").toString();
+        String craton = Repository.resolve("bin/craton").toString();
         Result.of("env", "CRATON_HOME=" + home, craton, "init", ADDRESSES.get(0), ADDRESSES.get(1), ADDRESSES.get(2))
                 .succeeds();
         Result.of("env", "CRATON_HOME=" + home, craton, "client-certificate", "load")
@@ -154,7 +154,7 @@ class RollingUpgradeIT {
     /** @return the application that generates keys */
     private Load startApplications() throws IOException {
         Path program = NativeProgram.compile("p11_loop", directory);
-        for (RootFileSystem client : List.of(workstation, oldClient)) {
+        for (RootFileSystem client : List.of(workstation, application)) {
             Result.of("cp", program.toString(), client.file("/usr/local/bin") + "/")
                     .succeeds();
             client.shell("umask 077; echo user-4711-pin >/root/pin; echo officer-0815-pin >/root/so-pin")
@@ -169,8 +169,8 @@ class RollingUpgradeIT {
         }
         Load generator = new Load(workstation, loop(), "generate", "key");
         loads.add(generator);
-        loads.add(new Load(workstation, loop(), "sign", "new-library"));
-        loads.add(new Load(oldClient, loop(), "sign", "old-library"));
+        loads.add(new Load(workstation, loop(), "sign", "first"));
+        loads.add(new Load(application, loop(), "sign", "second"));
         awaitProgress();
         return generator;
     }
@@ -178,6 +178,13 @@ class RollingUpgradeIT {
     private static String loop() {
         return "CRATON_HSM_CONFIG=/root/cluster/applications/load/client.conf"
                 + " p11_loop /usr/lib/*/pkcs11/libcraton_hsm.so first /root/pin";
+    }
+
+    private int level() throws IOException {
+        return new ObjectMapper()
+                .readTree(run("craton-admin cluster status -o json").out())
+                .path("level")
+                .asInt();
     }
 
     private void awaitProgress() throws IOException {
@@ -245,7 +252,7 @@ class RollingUpgradeIT {
             System.out.println(load.stop().size() + " signatures");
         }
         System.out.println(generated.size() + " key pairs");
-        List<String> stored = oldClient
+        List<String> stored = application
                 .shell(loop() + " list - 0")
                 .succeeds()
                 .out()
@@ -253,7 +260,7 @@ class RollingUpgradeIT {
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))
                 .toList();
         assertThat(stored).containsAll(generated).doesNotHaveDuplicates();
-        new Load(oldClient, loop(), "sign", madeByNewNodes).awaitProgress();
+        new Load(application, loop(), "sign", madeByNewNodes).awaitProgress();
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
             JsonNode status = new ObjectMapper()
                     .readTree(run("craton-admin status -o json").out());

@@ -88,7 +88,7 @@ final class UseCounter {
         }
         String name = record.applicationName();
         String process = record.actor().path("application").asText();
-        // Older records have no names, but all processes of an application have the same start of their ID.
+        // A record may lack the name, but all processes of an application have the same start of their ID.
         String unnamed = "unnamed " + process.substring(0, Math.min(process.length(), 2 * OwnerId.BYTES));
         return new UseCount.Use(Caller.Kind.APPLICATION, name.isEmpty() ? unnamed : name, operation);
     }

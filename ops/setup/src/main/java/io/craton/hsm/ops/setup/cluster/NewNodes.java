@@ -35,8 +35,8 @@ public final class NewNodes {
     }
 
     /**
-     * Whether a node's directory has the layout of {@code /etc/craton-hsm}. The nodes of a demo cluster, and of one that
-     * an earlier version created, use the files of the {@link Home} instead.
+     * Whether a node's directory has the layout of {@code /etc/craton-hsm}. The nodes of a demo cluster use
+     * the files of the {@link Home} instead.
      */
     public static boolean isPortable(Path nodeDirectory) {
         return Files.exists(NodeFile.NODE_CA.in(nodeDirectory));

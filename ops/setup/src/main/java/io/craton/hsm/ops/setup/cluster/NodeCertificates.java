@@ -35,10 +35,7 @@ public final class NodeCertificates {
                 nodes.stream().map(cluster::node).map(NodeConf::self).toList();
         for (Member node : members) {
             X509Certificate present = recordPresent(node.name());
-            // Earlier versions put the loopback address into every certificate.
-            List<String> hosts = alternativeNames(present, node.name()).stream()
-                    .filter(host -> Node.isLocal(node.host()) || !Node.isLocal(host))
-                    .toList();
+            List<String> hosts = alternativeNames(present, node.name());
             KeyPair keys = Pem.newKeyPair();
             X509Certificate renewed = cluster.issueNode(node.name(), hosts, keys.getPublic(), lifetime);
             cluster.store(

@@ -108,7 +108,7 @@ public final class Authority {
         return certificate;
     }
 
-    /** Adds a certificate to the records, unless it is there. Earlier versions did not record all certificates. */
+    /** Adds a certificate to the records, unless it is there. */
     public void record(X509Certificate certificate) {
         List<Issued> records = new ArrayList<>(records());
         if (records.stream().noneMatch(each -> each.serial().equals(certificate.getSerialNumber()))) {

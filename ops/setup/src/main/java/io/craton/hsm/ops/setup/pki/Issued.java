@@ -10,8 +10,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of an issued certificate: one line of {@code index.txt}. The format is that of {@code openssl ca}, with
- * which earlier versions kept these records: status, expiry, revocation, serial number, file name and subject,
+ * The record of an issued certificate: one line of {@code index.txt}. The format is that of {@code openssl ca}:
+ * status, expiry, revocation, serial number, file name and subject,
  * separated by tabs.
  */
 public record Issued(

@@ -287,7 +287,7 @@ class CommandsTest {
         assertThat(verify(program.file("n2/ca"), program.file("n1/node.pem"))).contains(OK);
     }
 
-    /** Earlier versions issued and recorded certificates with OpenSSL. */
+    /** The records have the format of {@code openssl ca}. */
     @Test
     void honoursTheRecordsOfOpenSsl() {
         program.init();
