@@ -17,10 +17,10 @@ public interface Authenticator<C extends Credentials> {
     sealed interface Identification {
         record Identified(Identity identity) implements Identification {}
 
-        record Refused(Refusal refusal) implements Identification {}
+        record Refused(SignInRefusal refusal) implements Identification {}
 
-        static Identification refused(Refusal.Reason reason, String detail) {
-            return new Refused(new Refusal(reason, detail));
+        static Identification refused(SignInRefusal.Reason reason, String detail) {
+            return new Refused(new SignInRefusal(reason, detail));
         }
     }
 }

@@ -11,7 +11,7 @@ public interface ProviderCheck {
     /** @param words one or two sentences that describe the result, without secrets */
     record Result(boolean works, String words) {
         public Result {
-            words = Refusal.printable(words);
+            words = SignInRefusal.printable(words);
         }
     }
 }

@@ -11,14 +11,14 @@ public sealed interface SignIn {
     /** The first factor is correct, and an officer has allowed this operator to enrol a second factor now. */
     record EnrolmentNeeded(SessionToken pending) implements SignIn {}
 
-    record Refused(Refusal refusal) implements SignIn {
+    record Refused(SignInRefusal refusal) implements SignIn {
         /** The only message that the user sees. */
         public String message() {
             return refusal.message();
         }
     }
 
-    static SignIn refused(Refusal.Reason reason, String detail) {
-        return new Refused(new Refusal(reason, detail));
+    static SignIn refused(SignInRefusal.Reason reason, String detail) {
+        return new Refused(new SignInRefusal(reason, detail));
     }
 }

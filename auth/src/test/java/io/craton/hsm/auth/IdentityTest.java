@@ -54,10 +54,11 @@ final class IdentityTest {
 
     @Test
     void aRefusalRevealsNothingAndLogsNoControlCharacters() {
-        Refusal refusal = new Refusal(Refusal.Reason.UNKNOWN_NAME, "no\r\nforged line\u001B[31m" + "x".repeat(400));
+        SignInRefusal refusal =
+                new SignInRefusal(SignInRefusal.Reason.UNKNOWN_NAME, "no\r\nforged line\u001B[31m" + "x".repeat(400));
 
-        assertThat(refusal.detail()).startsWith("no??forged line?[31m").hasSize(Refusal.MAX_DETAIL_CHARS);
-        assertThat(new SignIn.Refused(refusal).message()).isEqualTo(Refusal.MESSAGE);
+        assertThat(refusal.detail()).startsWith("no??forged line?[31m").hasSize(SignInRefusal.MAX_DETAIL_CHARS);
+        assertThat(new SignIn.Refused(refusal).message()).isEqualTo(SignInRefusal.MESSAGE);
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.core.tls.RevocationList;
 import io.craton.hsm.core.tls.TlsFilesException;
 import java.io.IOException;

@@ -22,7 +22,7 @@ import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.ProviderCheck;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;

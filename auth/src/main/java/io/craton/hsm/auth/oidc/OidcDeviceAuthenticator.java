@@ -7,7 +7,7 @@ import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
 import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.DeviceCode;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

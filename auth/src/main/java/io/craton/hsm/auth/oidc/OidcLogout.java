@@ -2,8 +2,8 @@ package io.craton.hsm.auth.oidc;
 
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.openid.connect.sdk.claims.LogoutTokenClaimsSet;
-import io.craton.hsm.auth.Refusal;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.SignInCommand.EndProviderSessions;
 import java.io.IOException;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class OidcLogout {
     public sealed interface Reading {
         record Ended(EndProviderSessions command) implements Reading {}
 
-        record Refused(Refusal refusal) implements Reading {}
+        record Refused(SignInRefusal refusal) implements Reading {}
     }
 
     /** @param logoutToken the parameter {@code logout_token} of the request */
@@ -36,9 +36,9 @@ public final class OidcLogout {
                     Optional.ofNullable(claims.getSubject()).map(subject -> subject.getValue()),
                     Optional.ofNullable(claims.getSessionID()).map(id -> id.getValue())));
         } catch (BadJOSEException e) {
-            return new Reading.Refused(new Refusal(Reason.TOKEN_REFUSED, String.valueOf(e.getMessage())));
+            return new Reading.Refused(new SignInRefusal(Reason.TOKEN_REFUSED, String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            return new Reading.Refused(new Refusal(Reason.PROVIDER_UNAVAILABLE, String.valueOf(e.getMessage())));
+            return new Reading.Refused(new SignInRefusal(Reason.PROVIDER_UNAVAILABLE, String.valueOf(e.getMessage())));
         }
     }
 }

@@ -24,7 +24,7 @@ import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

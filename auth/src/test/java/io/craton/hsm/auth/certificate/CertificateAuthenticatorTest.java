@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.TestPki;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -291,7 +291,7 @@ final class CertificateAuthenticatorTest {
 
     private static void assertRefused(Identification found, Reason reason, String detail) {
         assertThat(found).isInstanceOfSatisfying(Identification.Refused.class, refused -> {
-            Refusal refusal = refused.refusal();
+            SignInRefusal refusal = refused.refusal();
             assertThat(refusal.reason()).as(refusal.detail()).isEqualTo(reason);
             assertThat(refusal.detail()).containsIgnoringCase(detail);
         });

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 
 /** The result of one authentication against a directory. */
 record Found(Identification identification) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.HeapSecret;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.ldap.LdapSettings.Groups;
 import io.craton.hsm.auth.ldap.LdapSettings.People;

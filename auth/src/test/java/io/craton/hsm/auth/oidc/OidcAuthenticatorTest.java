@@ -13,7 +13,7 @@ import io.craton.hsm.auth.Credentials.DeviceCode;
 import io.craton.hsm.auth.HeapSecret;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal.Reason;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.oidc.OidcSettings.Claims;
 import io.craton.hsm.auth.oidc.OidcSettings.Client;
 import io.craton.hsm.auth.oidc.OidcSettings.Timing;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api;
 
 import io.craton.hsm.auth.Credentials.DeviceCode;
-import io.craton.hsm.auth.Refusal;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.oidc.OidcDeviceAuthenticator;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -92,7 +92,7 @@ final class OpenIdResource {
     /** Section 2.8 requires status 400 for a rejected token. */
     private RouteResult<Done> logout(ApiCall<Logout> call) {
         return OptionalServices.ofSignIn(node, signIn -> {
-            Optional<Refusal> refusal = signIn.endAtProvider(
+            Optional<SignInRefusal> refusal = signIn.endAtProvider(
                     call.parameter("provider"), call.request().logout_token());
             return refusal.isEmpty()
                     ? RouteResult.of(Done.DONE)

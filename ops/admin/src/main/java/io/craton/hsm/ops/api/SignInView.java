@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.api;
 
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ record SignInView(
             }
             case SignIn.SecondFactorNeeded(SessionToken pending) -> nextStep("code-needed", pending);
             case SignIn.EnrolmentNeeded(SessionToken pending) -> nextStep("enrolment-needed", pending);
-            case SignIn.Refused(Refusal refusal) ->
+            case SignIn.Refused(SignInRefusal refusal) ->
                 switch (refusal.reason()) {
                     case PENDING -> RouteResult.of(new SignInView("waiting", null, null, null));
                     case ASKED_TOO_OFTEN -> RouteResult.of(new SignInView("slow-down", null, null, null));
@@ -66,6 +66,6 @@ record SignInView(
 
     /** The response is the same for every reason, so that it reveals nothing. */
     static <R> RouteResult<R> refused() {
-        return RouteResult.refused(ProblemKind.NOT_SIGNED_IN, Refusal.MESSAGE);
+        return RouteResult.refused(ProblemKind.NOT_SIGNED_IN, SignInRefusal.MESSAGE);
     }
 }

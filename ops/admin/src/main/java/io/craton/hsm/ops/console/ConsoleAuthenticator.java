@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.console;
 
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Refusal;
-import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.SessionToken;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.ops.api.NodeAccess;
@@ -66,7 +66,7 @@ final class ConsoleAuthenticator implements AutoCloseable {
                 RouteCaller.Caller caller = new RouteCaller.Caller(operator, source, chain);
                 yield Optional.of(new SignedInRequest(sessions.of(token, caller), caller));
             }
-            case Decision.Refused(Refusal(Reason reason, String _)) ->
+            case Decision.Refused(SignInRefusal(Reason reason, String _)) ->
                 reason == Reason.PROVIDER_UNAVAILABLE ? byCertificate(token, chain, source) : Optional.empty();
             case Decision.Anonymous _ -> Optional.empty();
         };

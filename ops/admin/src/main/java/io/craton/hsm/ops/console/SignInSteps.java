@@ -4,9 +4,9 @@ import io.craton.hsm.auth.Credentials.AuthorizationResponse;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.oidc.OidcAuthenticator;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
@@ -109,7 +109,7 @@ final class SignInSteps {
             String provider = context.pathParam("provider");
             Optional<OidcAuthenticator.Beginning> started = begin(service, provider);
             if (started.isEmpty()) {
-                Response.html(context, methods(context, service, Optional.of(Refusal.MESSAGE)));
+                Response.html(context, methods(context, service, Optional.of(SignInRefusal.MESSAGE)));
                 return;
             }
             Cookies.PROVIDER.set(context, provider + "." + started.get().browserState());
@@ -155,7 +155,8 @@ final class SignInSteps {
                     boolean enrolling = form.text("enrolling").equals("true");
                     Response.html(
                             context,
-                            pages.code(CsrfGuard.tokenOf(pending.text()), enrolling, Optional.of(Refusal.MESSAGE)));
+                            pages.code(
+                                    CsrfGuard.tokenOf(pending.text()), enrolling, Optional.of(SignInRefusal.MESSAGE)));
                 } else {
                     proceed(context, service, result, false);
                 }
@@ -176,7 +177,7 @@ final class SignInSteps {
                 context,
                 enrolment
                         .map(it -> pages.enrolment(it, CsrfGuard.tokenOf(pending.text())))
-                        .orElseGet(() -> methods(context, service, Optional.of(Refusal.MESSAGE))));
+                        .orElseGet(() -> methods(context, service, Optional.of(SignInRefusal.MESSAGE))));
     }
 
     /**
@@ -279,6 +280,6 @@ final class SignInSteps {
 
     private void refuse(Context context, OperatorSignInService service) {
         LOG.warn("rejected a sign-in form from {}: wrong form token or origin", context.ip());
-        Response.html(context, methods(context, service, Optional.of(Refusal.MESSAGE)));
+        Response.html(context, methods(context, service, Optional.of(SignInRefusal.MESSAGE)));
     }
 }

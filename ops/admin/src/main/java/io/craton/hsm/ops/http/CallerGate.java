@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.http;
 
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Refusal;
+import io.craton.hsm.auth.SignInRefusal;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ public interface CallerGate {
         record Known(Operator operator) implements Decision {}
 
         /** The credentials were refused. */
-        record Refused(Refusal refusal) implements Decision {}
+        record Refused(SignInRefusal refusal) implements Decision {}
 
         /** The caller presented no credentials. */
         enum Anonymous implements Decision {

@@ -4,9 +4,9 @@ import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Refusal;
-import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.SecondFactorPolicy;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -66,14 +66,15 @@ public final class CertificateGate implements CallerGate {
         }
         CertificateProvider provider = providers.get();
         return switch (provider.authenticator().identify(new Credentials.ClientCertificate(chain))) {
-            case Identification.Refused(Refusal refusal) -> new Decision.Refused(refusal);
+            case Identification.Refused(SignInRefusal refusal) -> new Decision.Refused(refusal);
             case Identification.Identified(Identity identity) -> withRoles(provider.operator(identity));
         };
     }
 
     private static Decision withRoles(Operator operator) {
         return operator.roles().isEmpty()
-                ? new Decision.Refused(new Refusal(Reason.NO_ROLE, operator.id().toString()))
+                ? new Decision.Refused(
+                        new SignInRefusal(Reason.NO_ROLE, operator.id().toString()))
                 : new Decision.Known(operator);
     }
 
@@ -86,16 +87,16 @@ public final class CertificateGate implements CallerGate {
         Optional<OperatorSignInService> open = signIns.get();
         if (!required && open.isEmpty()) {
             return new Decision.Refused(
-                    new Refusal(Reason.PROVIDER_UNAVAILABLE, "this node is starting or rejoining the cluster"));
+                    new SignInRefusal(Reason.PROVIDER_UNAVAILABLE, "this node is starting or rejoining the cluster"));
         }
         try {
             boolean needsCode = required || open.orElseThrow().hasSecondFactor(operator.id());
             return needsCode
                     ? new Decision.Refused(
-                            new Refusal(Reason.NO_SECOND_FACTOR, operator.id() + ": a one-time code is required"))
+                            new SignInRefusal(Reason.NO_SECOND_FACTOR, operator.id() + ": a one-time code is required"))
                     : new Decision.Known(operator);
         } catch (OperatorStateUnavailableException e) {
-            return new Decision.Refused(new Refusal(Reason.PROVIDER_UNAVAILABLE, String.valueOf(e.getMessage())));
+            return new Decision.Refused(new SignInRefusal(Reason.PROVIDER_UNAVAILABLE, String.valueOf(e.getMessage())));
         }
     }
 }

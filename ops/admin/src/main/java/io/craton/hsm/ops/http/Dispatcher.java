@@ -2,7 +2,7 @@ package io.craton.hsm.ops.http;
 
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
-import io.craton.hsm.auth.Refusal;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.ops.api.Access;
@@ -71,7 +71,7 @@ final class Dispatcher {
     }
 
     /** The caller has shown a certificate or a sign-in token. Only the holder of a valid one learns what it lacks. */
-    private static Problem notSignedIn(Refusal refusal) {
+    private static Problem notSignedIn(SignInRefusal refusal) {
         return switch (refusal.reason()) {
             // The sign-in may be valid, so the caller should ask another node and not sign in again.
             case PROVIDER_UNAVAILABLE ->
@@ -113,7 +113,7 @@ final class Dispatcher {
                                         ProblemKind.NOT_SIGNED_IN,
                                         "Sign in, or present an operator's client certificate."),
                                 id);
-                    case CallerGate.Decision.Refused(Refusal refusal) -> {
+                    case CallerGate.Decision.Refused(SignInRefusal refusal) -> {
                         LOG.warn(
                                 "request {} from {} refused: {}, {}",
                                 id,

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.http;
 
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Refusal;
-import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.SessionToken;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -51,7 +51,8 @@ public final class SessionGate implements CallerGate {
                 .flatMap(header ->
                         SessionToken.parse(header.substring(SCHEME.length()).strip()));
         if (token.isEmpty()) {
-            return new Decision.Refused(new Refusal(Reason.MALFORMED, "the Authorization header has no sign-in token"));
+            return new Decision.Refused(
+                    new SignInRefusal(Reason.MALFORMED, "the Authorization header has no sign-in token"));
         }
         try (SessionToken presented = token.get()) {
             return ask.apply(chain, presented);
@@ -85,15 +86,15 @@ public final class SessionGate implements CallerGate {
         Optional<OperatorSignInService> open = signIns.get();
         if (open.isEmpty()) {
             return new Decision.Refused(
-                    new Refusal(Reason.PROVIDER_UNAVAILABLE, "this node is starting or rejoining the cluster"));
+                    new SignInRefusal(Reason.PROVIDER_UNAVAILABLE, "this node is starting or rejoining the cluster"));
         }
         try {
             return ask.apply(open.get(), token)
                     .map(operator -> withCertificate(chain, operator))
-                    .orElseGet(() -> new Decision.Refused(
-                            new Refusal(Reason.WRONG_CREDENTIALS, "the sign-in token is unknown or has expired")));
+                    .orElseGet(() -> new Decision.Refused(new SignInRefusal(
+                            Reason.WRONG_CREDENTIALS, "the sign-in token is unknown or has expired")));
         } catch (OperatorStateUnavailableException e) {
-            return new Decision.Refused(new Refusal(Reason.PROVIDER_UNAVAILABLE, String.valueOf(e.getMessage())));
+            return new Decision.Refused(new SignInRefusal(Reason.PROVIDER_UNAVAILABLE, String.valueOf(e.getMessage())));
         }
     }
 
@@ -105,12 +106,12 @@ public final class SessionGate implements CallerGate {
             case Decision.Known(Operator holder) ->
                 holder.id().equals(operator.id())
                         ? new Decision.Known(operator)
-                        : new Decision.Refused(new Refusal(
+                        : new Decision.Refused(new SignInRefusal(
                                 Reason.CERTIFICATE_REFUSED, holder.id() + " used another operator's sign-in"));
             case Decision.Refused refused -> refused;
             case Decision.Anonymous _ ->
                 new Decision.Refused(
-                        new Refusal(Reason.CERTIFICATE_REFUSED, operator.id() + " presented no certificate"));
+                        new SignInRefusal(Reason.CERTIFICATE_REFUSED, operator.id() + " presented no certificate"));
         };
     }
 }

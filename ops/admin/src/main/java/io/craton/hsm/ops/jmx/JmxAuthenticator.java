@@ -2,9 +2,9 @@ package io.craton.hsm.ops.jmx;
 
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.ops.http.CallerGate;
@@ -63,7 +63,7 @@ final class JmxAuthenticator implements JMXAuthenticator {
         Peer peer = Peer.current().orElseThrow(() -> new SecurityException("not signed in"));
         return switch (gate.identify(peer.chain(), Optional.empty())) {
             case CallerGate.Decision.Known(Operator operator) -> operator;
-            case CallerGate.Decision.Refused(Refusal refusal) -> {
+            case CallerGate.Decision.Refused(SignInRefusal refusal) -> {
                 CallGuard.CALLS.info("refused a JMX client: {}, {}", refusal.reason(), refusal.detail());
                 throw new SecurityException("not signed in: your certificate is not enough; ask your security officer");
             }
@@ -138,7 +138,7 @@ final class JmxAuthenticator implements JMXAuthenticator {
             }
             case SignIn.SecondFactorNeeded(SessionToken pending) -> {
                 pending.close();
-                throw new SecurityException(Refusal.MESSAGE);
+                throw new SecurityException(SignInRefusal.MESSAGE);
             }
             case SignIn.Refused refused -> throw new SecurityException(refused.message());
         };

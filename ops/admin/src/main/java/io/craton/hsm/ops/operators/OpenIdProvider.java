@@ -3,10 +3,10 @@ package io.craton.hsm.ops.operators;
 import io.craton.hsm.auth.Credentials.AuthorizationResponse;
 import io.craton.hsm.auth.Credentials.DeviceCode;
 import io.craton.hsm.auth.ProviderCheck;
-import io.craton.hsm.auth.Refusal;
-import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.oidc.OidcAuthenticator;
 import io.craton.hsm.auth.oidc.OidcDeviceAuthenticator;
 import io.craton.hsm.auth.oidc.OidcLogout;
@@ -86,12 +86,12 @@ final class OpenIdProvider implements ProviderCheck, AutoCloseable {
 
     /** Whether the operator still has to confirm the sign-in. */
     static boolean isWaiting(SignIn result) {
-        return result instanceof SignIn.Refused(Refusal(Reason reason, String _))
+        return result instanceof SignIn.Refused(SignInRefusal(Reason reason, String _))
                 && (reason == Reason.PENDING || reason == Reason.ASKED_TOO_OFTEN);
     }
 
     /** Ends the sessions that a logout token names. Returns the refusal if the token is not accepted. */
-    Optional<Refusal> end(SignInService signIns, String logoutToken) {
+    Optional<SignInRefusal> end(SignInService signIns, String logoutToken) {
         return switch (logout.read(logoutToken)) {
             case Reading.Ended(var command) -> {
                 signIns.end(command);

@@ -8,11 +8,11 @@ import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.ProviderCheck;
-import io.craton.hsm.auth.Refusal;
-import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.oidc.OidcAuthenticator;
 import io.craton.hsm.auth.oidc.OidcDeviceAuthenticator;
 import io.craton.hsm.auth.signin.BreakGlassAuthenticator;
@@ -260,10 +260,10 @@ public final class OperatorSignInService implements AutoCloseable {
      * Ends the sessions that a provider's logout token names, on all nodes. Returns the refusal if the token is not
      * accepted.
      */
-    public Optional<Refusal> endAtProvider(String provider, String logoutToken) {
+    public Optional<SignInRefusal> endAtProvider(String provider, String logoutToken) {
         Optional<OpenIdProvider> found = inForce.current().openId(provider);
-        Optional<Refusal> refusal = found.isEmpty()
-                ? Optional.of(new Refusal(Reason.UNKNOWN_NAME, "unknown provider"))
+        Optional<SignInRefusal> refusal = found.isEmpty()
+                ? Optional.of(new SignInRefusal(Reason.UNKNOWN_NAME, "unknown provider"))
                 : found.get().end(signIns(), logoutToken);
         refusal.ifPresentOrElse(
                 it -> LOG.warn("refused a logout token: {}, {}", it.reason(), it.detail()),

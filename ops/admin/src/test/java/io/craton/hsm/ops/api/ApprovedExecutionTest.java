@@ -10,11 +10,11 @@ import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.approval.ApprovalCommand;
 import io.craton.hsm.auth.approval.ApprovalDecision;
@@ -400,7 +400,7 @@ class ApprovedExecutionTest {
         public Identification identify(ClientCertificate shown) {
             return certificateGroup
                     .<Identification>map(group -> new Identification.Identified(Identity.of(ANNE.id(), Set.of(group))))
-                    .orElseGet(() -> Identification.refused(Refusal.Reason.CERTIFICATE_REFUSED, "revoked"));
+                    .orElseGet(() -> Identification.refused(SignInRefusal.Reason.CERTIFICATE_REFUSED, "revoked"));
         }
     }
 

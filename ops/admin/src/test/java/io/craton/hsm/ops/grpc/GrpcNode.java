@@ -4,12 +4,12 @@ import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.signin.SignInService.Terms;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
@@ -85,7 +85,7 @@ final class GrpcNode implements AutoCloseable {
             return shown.name().contentEquals(new String(shown.password()))
                     ? new Identification.Identified(
                             Identity.of(new OperatorId("corp", shown.name()), Set.of(shown.name())))
-                    : Identification.refused(Refusal.Reason.WRONG_CREDENTIALS, "wrong");
+                    : Identification.refused(SignInRefusal.Reason.WRONG_CREDENTIALS, "wrong");
         }
     }
 

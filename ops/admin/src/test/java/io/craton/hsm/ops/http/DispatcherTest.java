@@ -11,8 +11,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
@@ -129,7 +129,7 @@ class DispatcherTest {
         caller = Decision.Anonymous.ANONYMOUS;
         assertProblem(post("{}"), 401, "not-signed-in");
 
-        caller = new Decision.Refused(new Refusal(Refusal.Reason.CERTIFICATE_REFUSED, "revoked"));
+        caller = new Decision.Refused(new SignInRefusal(SignInRefusal.Reason.CERTIFICATE_REFUSED, "revoked"));
         ApiResponse refused = post("{}");
         assertProblem(refused, 401, "not-signed-in");
         assertThat(new String(refused.body(), UTF_8))

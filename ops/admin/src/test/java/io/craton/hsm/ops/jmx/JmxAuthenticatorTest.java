@@ -7,12 +7,12 @@ import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.signin.SignInService.Terms;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
@@ -55,7 +55,7 @@ class JmxAuthenticatorTest {
             return credentials.name().contentEquals(new String(credentials.password()))
                     ? new Identification.Identified(
                             Identity.of(new OperatorId("corp", credentials.name()), Set.of(credentials.name())))
-                    : Identification.refused(Refusal.Reason.WRONG_CREDENTIALS, "wrong");
+                    : Identification.refused(SignInRefusal.Reason.WRONG_CREDENTIALS, "wrong");
         }
     }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Refusal.Reason;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;

@@ -7,7 +7,7 @@ package io.craton.hsm.auth;
  * @param detail must contain no secrets; control characters are replaced, and it is truncated to {@value
  *     #MAX_DETAIL_CHARS} characters
  */
-public record Refusal(Reason reason, String detail) {
+public record SignInRefusal(Reason reason, String detail) {
     /** What the user sees, unless their certificate was refused. */
     public static final String MESSAGE =
             "Sign-in failed. Check what you entered; if it is right, ask your security officer.";
@@ -43,7 +43,7 @@ public record Refusal(Reason reason, String detail) {
         PROVIDER_UNAVAILABLE
     }
 
-    public Refusal {
+    public SignInRefusal {
         detail = printable(detail);
     }
 
