@@ -32,9 +32,7 @@
   @endif
 </dl>
 @if(key.has("keyType"))
-  @if(!details.path("recorded").asBoolean())
-    <p class="muted">The use of keys is recorded after <code>craton-admin cluster upgrade</code>.</p>
-  @elseif(!details.path("recentUsers").isEmpty())
+  @if(!details.path("recentUsers").isEmpty())
     @template.ui.chart(frame = frame, chart = KeyFormat.chart(details.path("days")), figure = Format.count(key.path("uses").asLong()) + " in total")
   @elseif(key.has("lastUsedAt"))
     <p class="muted">${Format.count(key.path("uses").asLong())} uses in total. The token keeps no daily counts for this key, because it has reached its limit.</p>

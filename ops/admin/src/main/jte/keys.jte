@@ -40,9 +40,6 @@
 @if(found.path("truncated").asBoolean())
   <p class="muted">This token has too many objects, so the list covers only the oldest. Search by label or ID to find others.</p>
 @endif
-@if(!found.path("recorded").asBoolean())
-  <p class="muted">The use of keys is recorded after <code>craton-admin cluster upgrade</code>.</p>
-@endif
 @if(list.rows().isEmpty())
   @template.ui.empty(title = filtered ? "No matching keys" : "No keys", text = !loggedIn ? "To see private keys, close the token and open it with its user PIN." : filtered ? "Change or clear the filters." : "Generate or import a key.")
 @else

@@ -5,7 +5,7 @@
 @param JsonNode traffic
 @param JsonNode usage
 @param JsonNode slots
-!{String unused = usage.isMissingNode() ? "The statistics are unavailable." : usage.path("recorded").asBoolean() ? "No key was used." : "Recorded after the cluster has been upgraded.";}
+!{String unused = usage.isMissingNode() ? "The statistics are unavailable." : "No key was used.";}
 @template.charts(frame = frame, traffic = traffic)
 <div class="thirds">
   <section class="card" aria-labelledby="busiest-keys">

@@ -23,7 +23,6 @@ import io.craton.hsm.actors.token.TokenDirectory;
 import io.craton.hsm.actors.token.TokenEnvironment;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.usage.KeyUseCollector;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -33,7 +32,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,7 +45,6 @@ public final class HsmNode implements AutoCloseable {
     private final Edge edge;
     private final ClusterClock time;
     private final GuardedHsm service;
-    private final Supplier<ClusterLevel> level;
 
     private HsmNode(
             Consensus consensus,
@@ -57,11 +54,9 @@ public final class HsmNode implements AutoCloseable {
             LoginSecretService loginSecrets,
             Edge edge,
             ClusterClock time,
-            GuardedHsm service,
-            Supplier<ClusterLevel> level) {
+            GuardedHsm service) {
         this.consensus = consensus;
         this.shards = shards;
-        this.level = level;
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
         this.loginSecrets = loginSecrets;
@@ -77,7 +72,6 @@ public final class HsmNode implements AutoCloseable {
      * @param slots the same on every node, 1 to {@link SlotId#MAX_SLOTS}
      * @param pinIterations PBKDF2 iterations for newly set PINs
      * @param minority what applications may do while this node has no majority
-     * @param level supplies the current cluster level
      * @param clock this node's time of day
      */
     public static HsmNode start(
@@ -91,9 +85,8 @@ public final class HsmNode implements AutoCloseable {
             int cryptoThreads,
             int pinIterations,
             MinorityPolicy minority,
-            Supplier<ClusterLevel> level,
             InstantSource clock) {
-        ClusterClock time = ClusterClock.start(system, consensus, level, clock);
+        ClusterClock time = ClusterClock.start(system, consensus, clock);
         CryptoDispatcher dispatcher = CryptoDispatcher.of(cryptoThreads);
         BooleanSupplier isOperational =
                 () -> crypto.state().isOperational() && !dispatcher.isClosed() && !system.isEnding();
@@ -114,7 +107,6 @@ public final class HsmNode implements AutoCloseable {
                 system::keyPolicy,
                 pinIterations,
                 time,
-                level,
                 isOperational);
         Shards<TokenMessage> shards = Shards.start(
                 system,
@@ -136,7 +128,6 @@ public final class HsmNode implements AutoCloseable {
                 slots,
                 minority,
                 time,
-                level,
                 isOperational);
         return new HsmNode(
                 consensus,
@@ -146,14 +137,12 @@ public final class HsmNode implements AutoCloseable {
                 loginSecrets,
                 edge,
                 time,
-                new GuardedHsm(edge.service(), system, level),
-                level);
+                new GuardedHsm(edge.service(), system));
     }
 
     /** Starts cluster administration on this node. The caller closes it before the node. */
     public ClusterAdmin startAdmin(NodeSystem system, Consensus consensus, NodeFacts facts, Clock clock) {
-        return ClusterAdmin.start(
-                system, edge.tokens(), edge.service().slots(), edge.newPins(), level, facts, clock, time);
+        return ClusterAdmin.start(system, edge.tokens(), edge.service().slots(), edge.newPins(), facts, clock, time);
     }
 
     public ClusterClock time() {

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of the result of {@link AdminOperation#CLUSTER_SHOW} that {@link NodeCondition} needs. Every version of the
- * API reports it, so a condition can be checked in a cluster of older nodes too.
+ * The part of the result of {@link AdminOperation#CLUSTER_SHOW} that {@link NodeCondition} needs.
  */
 public record ReplicationStatus(List<Group> groups, List<Node> nodes) {
     public ReplicationStatus {

@@ -25,7 +25,6 @@ import org.pcollections.TreePSet;
 final class KeyStateRecords {
     private KeyStateRecords() {}
 
-    /** Writes nothing if there is nothing to keep, so that older nodes can read the snapshot. */
     static void write(KeyStates states, TokenStateProto.Builder proto) {
         states.records().forEach((key, record) -> {
             KeyStateProto.Builder entry = KeyStateProto.newBuilder().setKey(key.value());

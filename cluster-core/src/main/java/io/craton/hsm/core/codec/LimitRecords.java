@@ -29,7 +29,6 @@ final class LimitRecords {
 
     private LimitRecords() {}
 
-    /** Writes nothing if there is nothing to keep, so that older nodes can read the snapshot. */
     static void write(LimitLedger value, TokenStateProto.Builder proto) {
         value.keys().forEach((handle, key) -> proto.addLimitedKeys(write(handle, key)));
         proto.setLimitsEpoch(value.epoch()).setStatefulSigning(value.signsStatefully());

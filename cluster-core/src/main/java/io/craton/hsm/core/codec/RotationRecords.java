@@ -24,7 +24,6 @@ final class RotationRecords {
 
     private RotationRecords() {}
 
-    /** Writes nothing if there is nothing to keep, so that older nodes can read the snapshot. */
     static void write(RotationLedger value, TokenStateProto.Builder proto) {
         value.versions().values().forEach(version -> proto.addKeyVersions(write(version)));
     }
@@ -41,12 +40,13 @@ final class RotationRecords {
     }
 
     static KeyRotatedProto write(TokenEvent.KeyRotated event) {
-        return KeyRotatedProto.newBuilder()
+        KeyRotatedProto.Builder proto = KeyRotatedProto.newBuilder()
                 .addAllObjects(
                         event.objects().stream().map(SharedRecords::write).toList())
                 .addAllVersions(
-                        event.versions().stream().map(RotationRecords::write).toList())
-                .build();
+                        event.versions().stream().map(RotationRecords::write).toList());
+        event.creator().ifPresent(creator -> proto.setCreator(UsageRecords.write(creator)));
+        return proto.build();
     }
 
     static TokenEvent read(KeyRotatedProto proto) {
@@ -54,7 +54,9 @@ final class RotationRecords {
         Check.within(0, Rotation.MAX_OBJECTS, proto.getObjectsCount(), "objects of a rotation");
         Check.within(1, MAX_CHANGED_VERSIONS, proto.getVersionsCount(), "versions of a rotation");
         return new TokenEvent.KeyRotated(
-                proto.getObjectsList().stream().map(SharedRecords::read).toList(), read(proto.getVersionsList()));
+                proto.getObjectsList().stream().map(SharedRecords::read).toList(),
+                read(proto.getVersionsList()),
+                proto.hasCreator() ? Optional.of(UsageRecords.read(proto.getCreator())) : Optional.empty());
     }
 
     private static KeyVersionProto write(KeyVersion version) {

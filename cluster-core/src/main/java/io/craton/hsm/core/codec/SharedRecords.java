@@ -76,7 +76,7 @@ final class SharedRecords {
                 content(cause.getContent()));
     }
 
-    /** The digest of a request's content. Older records have none. */
+    /** The digest of a request's content. Empty if it has none. */
     static Optional<Octets> content(ByteString found) {
         return found.isEmpty()
                 ? Optional.empty()

@@ -62,8 +62,7 @@ public final class TokenEventCodec {
             case TokenEvent.PinTryCounted it ->
                 proto.setPinTryCounted(PinTryCountedProto.newBuilder()
                         .setCause(write(it.cause()))
-                        .setRole(write(it.role()))
-                        .setPerOwner(it.perOwner()));
+                        .setRole(write(it.role())));
             case TokenEvent.PinTryFailed it ->
                 proto.setPinTryFailed(PinTryFailedProto.newBuilder().setCause(write(it.cause())));
             case TokenEvent.PinProved it ->
@@ -119,7 +118,6 @@ public final class TokenEventCodec {
                         .setCause(write(it.cause()))
                         .setObject(it.object().value()));
             case TokenEvent.Duplicated it -> proto.setDuplicated(DuplicateRecords.write(it));
-            case TokenEvent.ObjectsAttributed it -> proto.setObjectsAttributed(UsageRecords.write(it));
             case TokenEvent.Restoring it -> proto.setRestoring(RestoreRecords.write(it));
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
             case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
@@ -193,6 +191,7 @@ public final class TokenEventCodec {
 
     private static TokenObjectsCreatedProto.Builder proto(TokenEvent.ObjectsCreated it) {
         return TokenObjectsCreatedProto.newBuilder()
+                .setBy(UsageRecords.write(it.by()))
                 .setCause(write(it.cause()))
                 .addAllObjects(it.objects().stream().map(SharedRecords::write).toList());
     }
@@ -233,7 +232,6 @@ public final class TokenEventCodec {
             case APPLICATION_EVICTED -> event(proto.getApplicationEvicted());
             case SESSION_EVICTED -> event(proto.getSessionEvicted());
             case DUPLICATED -> DuplicateRecords.read(proto.getDuplicated());
-            case OBJECTS_ATTRIBUTED -> UsageRecords.read(proto.getObjectsAttributed());
             case RESTORING -> RestoreRecords.read(proto.getRestoring());
             case KEY_STATES_CHANGED -> KeyStateRecords.read(proto.getKeyStatesChanged());
             case USES_REPORTED -> UsageRecords.read(proto.getUsesReported());
@@ -255,7 +253,7 @@ public final class TokenEventCodec {
 
     private static TokenEvent event(PinTryCountedProto it) {
         Check.known(it);
-        return new TokenEvent.PinTryCounted(read(it.getCause()), read(it.getRole()), it.getPerOwner());
+        return new TokenEvent.PinTryCounted(read(it.getCause()), read(it.getRole()));
     }
 
     private static TokenEvent event(PinTryFailedProto it) {
@@ -372,7 +370,8 @@ public final class TokenEventCodec {
 
     private static TokenEvent event(TokenObjectsCreatedProto it) {
         Check.known(it);
-        return new TokenEvent.ObjectsCreated(read(it.getCause()), SharedRecords.readAll(it.getObjectsList()));
+        return new TokenEvent.ObjectsCreated(
+                read(it.getCause()), SharedRecords.readAll(it.getObjectsList()), UsageRecords.read(it.getBy()));
     }
 
     private static TokenEvent event(TokenObjectChangedProto it) {

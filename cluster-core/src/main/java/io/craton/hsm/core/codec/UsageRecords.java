@@ -3,7 +3,6 @@ package io.craton.hsm.core.codec;
 import io.craton.hsm.core.codec.proto.DayProto;
 import io.craton.hsm.core.codec.proto.KeyStatisticsProto;
 import io.craton.hsm.core.codec.proto.KeyUserProto;
-import io.craton.hsm.core.codec.proto.ObjectsAttributedProto;
 import io.craton.hsm.core.codec.proto.ReportedUsesProto;
 import io.craton.hsm.core.codec.proto.ReporterProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
@@ -13,7 +12,6 @@ import io.craton.hsm.core.codec.proto.UserStatisticsProto;
 import io.craton.hsm.core.codec.proto.UsesReportedProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.usage.DailyCounts;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
@@ -46,20 +44,6 @@ final class UsageRecords {
     private static final int NUMBERS_BYTES = 24;
 
     private UsageRecords() {}
-
-    static ObjectsAttributedProto write(TokenEvent.ObjectsAttributed event) {
-        return ObjectsAttributedProto.newBuilder()
-                .addAllObjects(event.objects().stream().map(ObjectHandle::value).toList())
-                .setBy(write(event.by()))
-                .build();
-    }
-
-    static TokenEvent read(ObjectsAttributedProto proto) {
-        Check.known(proto);
-        atMost(TokenLimits.MAX_OBJECTS_AT_ONCE, proto.getObjectsCount(), "objects at once");
-        return new TokenEvent.ObjectsAttributed(
-                proto.getObjectsList().stream().map(SharedRecords::objectHandle).toList(), read(proto.getBy()));
-    }
 
     static UsesReportedProto write(UsageReport report) {
         UsesReportedProto.Builder proto =
@@ -106,7 +90,7 @@ final class UsageRecords {
         return 2 * NUMBERS_BYTES + 3 * it.user().name().length();
     }
 
-    /** Writes the rest of the ledger. An empty ledger adds nothing, so that older builds can read the state. */
+    /** Writes the rest of the ledger. */
     static void writeUsers(UsageLedger ledger, TokenStateProto.Builder proto) {
         ledger.users()
                 .forEach((user, days) -> proto.addUserStatistics(

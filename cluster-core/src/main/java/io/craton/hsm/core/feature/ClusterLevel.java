@@ -10,7 +10,7 @@ import java.util.OptionalInt;
  * @param level 0 until the cluster has agreed on a level; no feature may be used then
  */
 public record ClusterLevel(int level) {
-    /** The level of the first builds. */
+    /** The level without any {@link Feature}. */
     public static final int LOWEST = 1;
 
     public static final ClusterLevel NONE = new ClusterLevel(0);
@@ -23,14 +23,6 @@ public record ClusterLevel(int level) {
         if (level < 0 || level > MAX_LEVEL) {
             throw new IllegalArgumentException("invalid feature level " + level);
         }
-    }
-
-    /** The next step for an operator who needs a feature that this level lacks, as a clause. */
-    public String advice() {
-        // A node that knows no level has not heard from the cluster, so an upgrade would not help.
-        return level == 0
-                ? "this node is still starting or joining; try again when it serves, or use another node"
-                : "the cluster's feature level is too low; run 'craton-admin cluster upgrade' first";
     }
 
     /** The cluster's level was raised to {@code level}. */

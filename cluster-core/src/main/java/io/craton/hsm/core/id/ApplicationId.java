@@ -4,8 +4,7 @@ import io.craton.hsm.core.Octets;
 
 /**
  * Identifies a process from C_Initialize to C_Finalize: 16 bytes assigned by the first gateway that it connects to. The
- * first 8 bytes are its {@link OwnerId}, and the rest are random. Nodes below level 4 assigned 16 random bytes, so such
- * a process counts as its own owner.
+ * first 8 bytes are its {@link OwnerId}, and the rest are random.
  */
 public record ApplicationId(Octets value) implements Comparable<ApplicationId> {
     public static final int BYTES = 16;

@@ -1,8 +1,6 @@
 package io.craton.hsm.core.lifecycle;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -19,11 +17,6 @@ public final class KeyDates {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     private KeyDates() {}
-
-    /** A node that does not know the level yet may belong to a cluster that enforces dates. */
-    public static boolean areEnforced(ClusterLevel known) {
-        return Feature.KEY_STATES.isIn(known) || known.equals(ClusterLevel.NONE);
-    }
 
     /** Applications may shorten the active period of a key, but never extend it. */
     public static Optional<KeyRule> checkChange(Attributes before, Attributes after) {

@@ -17,7 +17,7 @@ import org.pcollections.TreePMap;
  * @param objectCounter the number of the last object created
  * @param results the results of its latest changes, by request sequence
  * @param ended whether all further commands are refused
- * @param receipts empty until a client accepts a receipt, which needs {@code SESSION_RECEIPTS}
+ * @param receipts empty until a client accepts a receipt
  */
 public record SessionState(
         SessionHandle handle,

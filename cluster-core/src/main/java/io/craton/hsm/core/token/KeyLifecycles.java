@@ -8,7 +8,7 @@ import io.craton.hsm.core.rotation.RotationLedger;
 
 /**
  * What a token knows about its keys besides their attributes. It is not sealed under the data key, so the leader can
- * read and change it without a PIN. Empty below level 5. Immutable.
+ * read and change it without a PIN. Immutable.
  */
 public record KeyLifecycles(KeyStates states, LimitLedger limits, RotationLedger rotations, Duplicates duplicates) {
     public static final KeyLifecycles EMPTY =

@@ -20,12 +20,7 @@ public record PinRecord(WrappedSecret wrapped, int tries, PSortedMap<OwnerId, In
         return new PinRecord(wrapped, 0, TreePMap.empty());
     }
 
-    /** One more attempt. */
-    PinRecord counted() {
-        return new PinRecord(wrapped, tries + 1, triesByOwner);
-    }
-
-    /** One more attempt, which also counts for the owner. */
+    /** One more attempt of the owner. */
     PinRecord counted(OwnerId owner) {
         return new PinRecord(wrapped, tries + 1, triesByOwner.plus(owner, triesOf(owner) + 1));
     }

@@ -36,10 +36,8 @@ public sealed interface TokenCommand {
     /**
      * Counts an attempt before the PIN is checked. Refused if the PIN is not set, or is locked for everyone or for this
      * application's owner.
-     *
-     * @param perOwner whether failures are also counted per owner, which requires level 4
      */
-    record CountPinTry(Cause cause, PinUse use, boolean perOwner) implements Requested {}
+    record CountPinTry(Cause cause, PinUse use) implements Requested {}
 
     /** The PIN was wrong. */
     record FailPinTry(Cause cause) implements Requested {}
@@ -159,17 +157,11 @@ public sealed interface TokenCommand {
     /** Returns the result of the request if it was executed before, and otherwise an empty result. Changes nothing. */
     record FindResult(Cause cause) implements Requested {}
 
-    record CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects) implements Requested {}
+    /** @param by the creator, for the key statistics */
+    record CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by)
+            implements Requested {}
 
-    /** Creates objects and records their creator, which requires level 5. */
-    record CreateObjectsAs(CreateObjects creation, UserAndTime by) implements Requested {
-        @Override
-        public Cause cause() {
-            return creation.cause();
-        }
-    }
-
-    /** Adds a node's counts to the key statistics, which requires level 5. Idempotent. */
+    /** Adds a node's counts to the key statistics. Idempotent. */
     record ReportUses(UsageReport report) implements TokenCommand {}
 
     record ChangeObject(Cause cause, SessionHandle session, StoredObject object) implements Requested {}

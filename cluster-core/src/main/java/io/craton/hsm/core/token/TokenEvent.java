@@ -21,7 +21,7 @@ public sealed interface TokenEvent {
      * The request that caused an event.
      *
      * @param oldestUnanswered the application's results below this number may be evicted
-     * @param content the digest of the request; empty until the cluster has {@code RECORDED_REQUESTS}
+     * @param content the digest of the request, if it has one
      */
     record Cause(RequestId request, long oldestUnanswered, Optional<Octets> content) {
         /** A request without a content digest. */
@@ -35,10 +35,8 @@ public sealed interface TokenEvent {
 
     /**
      * Persisted before the PIN is checked.
-     *
-     * @param perOwner whether it also counts for the application's owner, as it does from level 4
      */
-    record PinTryCounted(Cause cause, Role role, boolean perOwner) implements TokenEvent {}
+    record PinTryCounted(Cause cause, Role role) implements TokenEvent {}
 
     record PinTryFailed(Cause cause) implements TokenEvent {}
 
@@ -109,24 +107,21 @@ public sealed interface TokenEvent {
      */
     record EncryptionsReserved(Octets key, long first, long count) implements TokenEvent {}
 
-    record ObjectsCreated(Cause cause, List<StoredObject> objects) implements TokenEvent {}
-
-    /** Follows {@link ObjectsCreated} in the same write, and names the creator. */
-    record ObjectsAttributed(List<ObjectHandle> objects, UserAndTime by) implements TokenEvent {}
+    record ObjectsCreated(Cause cause, List<StoredObject> objects, UserAndTime by) implements TokenEvent {}
 
     /** Committed before the copy or backup is made. See {@link io.craton.hsm.core.lifecycle.Duplicates#with}. */
     record Duplicated(ObjectHandle object, boolean isBackup) implements TokenEvent {}
 
     record UsesReported(UsageReport report) implements TokenEvent {}
 
-    /** Keys changed their state, which requires level 5. A key whose recorded state forbids the change stays as it is. */
+    /** Keys changed their state. A key whose recorded state forbids the change stays as it is. */
     record KeyStatesChanged(List<ObjectHandle> keys, StateChange change, StateChange.Effect effect)
             implements TokenEvent {}
-    /** Usage limits or their counters have changed. Requires level 5. */
+    /** Usage limits or their counters have changed. */
     record LimitsChanged(LimitEvent change) implements TokenEvent {}
 
     /**
-     * An operator restores a token backup, which requires level 5.
+     * An operator restores a token backup.
      *
      * @param by the operator's request, the same in all steps
      */
@@ -138,8 +133,10 @@ public sealed interface TokenEvent {
      * A step of a rotation, or a changed schedule.
      *
      * @param objects new objects, and existing ones with another label
+     * @param creator of the new objects; empty if there are none
      */
-    record KeyRotated(List<StoredObject> objects, List<KeyVersion> versions) implements TokenEvent {}
+    record KeyRotated(List<StoredObject> objects, List<KeyVersion> versions, Optional<UserAndTime> creator)
+            implements TokenEvent {}
 
     record ObjectDestroyed(Cause cause, ObjectHandle object) implements TokenEvent {}
 

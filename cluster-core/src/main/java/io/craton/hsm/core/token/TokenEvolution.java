@@ -26,9 +26,7 @@ final class TokenEvolution {
                         changePin(
                                 state,
                                 it.role(),
-                                pin -> it.perOwner()
-                                        ? pin.counted(app(it.cause()).owner())
-                                        : pin.counted()),
+                                pin -> pin.counted(app(it.cause()).owner())),
                         it.cause(),
                         new Result.TryCounted());
             case TokenEvent.PinTryFailed it -> remember(state, it.cause(), new Result.Failed(Fault.PIN_INCORRECT));
@@ -83,8 +81,6 @@ final class TokenEvolution {
             case TokenEvent.Duplicated it ->
                 state.withLifecycles(
                         state.lifecycles().with(state.lifecycles().duplicates().with(it.object(), it.isBackup())));
-            case TokenEvent.ObjectsAttributed it ->
-                state.withUsage(state.usage().withCreated(it.objects(), it.by()));
             case TokenEvent.Restoring it -> TokenRestore.evolve(state, it);
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.UsesReported it ->
@@ -183,12 +179,20 @@ final class TokenEvolution {
     private static TokenState objectsCreated(TokenState state, TokenEvent.ObjectsCreated it) {
         List<ObjectHandle> handles =
                 it.objects().stream().map(StoredObject::handle).toList();
-        return remember(stored(state, it.objects()), it.cause(), new Result.Objects(handles));
+        TokenState attributed = state.withUsage(state.usage().withCreated(handles, it.by()));
+        return remember(stored(attributed, it.objects()), it.cause(), new Result.Objects(handles));
     }
 
     private static TokenState keyRotated(TokenState state, TokenEvent.KeyRotated it) {
-        TokenState linked = state.withLifecycles(
-                state.lifecycles().with(state.lifecycles().rotations().with(it.versions())));
+        List<ObjectHandle> created = it.objects().stream()
+                .map(StoredObject::handle)
+                .filter(handle -> !state.objects().containsKey(handle))
+                .toList();
+        TokenState linked = state.withUsage(it.creator()
+                        .map(by -> state.usage().withCreated(created, by))
+                        .orElse(state.usage()))
+                .withLifecycles(
+                        state.lifecycles().with(state.lifecycles().rotations().with(it.versions())));
         return it.objects().isEmpty() ? linked : stored(linked, it.objects()).restamped();
     }
 

@@ -81,8 +81,6 @@ public final class TokenMachine {
             case TokenCommand.ReserveEncryptions it -> EncryptionLedger.reserve(state, it);
             case TokenCommand.FindResult _ -> Decision.unchanged();
             case TokenCommand.CreateObjects it -> createObjects(state, it);
-            case TokenCommand.CreateObjectsAs it ->
-                UsageDecisions.attributed(createObjects(state, it.creation()), it.by());
             case TokenCommand.ReportUses it -> UsageDecisions.report(state, it.report());
             case TokenCommand.ChangeObject it -> changeObject(state, it);
             case TokenCommand.DestroyObject it -> destroyObject(state, it);
@@ -161,16 +159,12 @@ public final class TokenMachine {
         if (isCounted(state, it.cause().request())) {
             return new Decision.Accepted<>(List.of(), new Result.TryCounted());
         }
-        boolean locked = it.perOwner()
-                ? pin.get().isLockedFor(it.application().owner())
-                : pin.get().isLocked();
-        if (locked) {
+        if (pin.get().isLockedFor(it.application().owner())) {
             return it.use() instanceof PinUse.ForUse
                     ? Decision.accepted(new TokenEvent.LockedOut(it.cause()), new Result.Failed(Fault.PIN_LOCKED))
                     : Decision.refused(Fault.PIN_LOCKED);
         }
-        return Decision.accepted(
-                new TokenEvent.PinTryCounted(it.cause(), role, it.perOwner()), new Result.TryCounted());
+        return Decision.accepted(new TokenEvent.PinTryCounted(it.cause(), role), new Result.TryCounted());
     }
 
     /**
@@ -194,8 +188,7 @@ public final class TokenMachine {
 
     /**
      * Wraps a decision that follows a correct PIN. If the decision is a refusal, for example because the session was
-     * closed in the meantime, the attempt must not count against the owner. Per-owner attempts exist only from level 4,
-     * so older nodes never see this event.
+     * closed in the meantime, the attempt must not count against the owner.
      */
     private static Decision<TokenEvent> afterRightPin(
             TokenState state, Cause cause, Role role, Decision<TokenEvent> decision) {
@@ -361,7 +354,7 @@ public final class TokenMachine {
             handles.add(handle);
         }
         return Decision.accepted(
-                new TokenEvent.ObjectsCreated(it.cause(), List.copyOf(stored)),
+                new TokenEvent.ObjectsCreated(it.cause(), List.copyOf(stored), it.by()),
                 new Result.Objects(List.copyOf(handles)));
     }
 

@@ -26,7 +26,7 @@ import org.pcollections.TreePMap;
  * @param objectCounter the number of the last object; never decreases either
  * @param initialization the request that last initialised the token, for retries
  * @param encryptions kept when the token is initialised again, because keys may be imported again
- * @param usage who created and used the objects; empty below level 5
+ * @param usage who created and used the objects
  */
 public record TokenState(
         SlotId slot,

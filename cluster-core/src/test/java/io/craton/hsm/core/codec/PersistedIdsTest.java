@@ -5,24 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.craton.hsm.core.Golden;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.AttributeValue;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ids are stored in every journal. New lines may be added to the golden file with the current build level, but no line
+ * Ids are stored in every journal. New lines may be added to the golden file, but no line
  * may be changed or removed.
  */
 final class PersistedIdsTest {
@@ -77,45 +72,10 @@ final class PersistedIdsTest {
         }
     }
 
-    @Test
-    void anObjectNeedsTheLevelOfItsNewestIdInAnyPosition() {
-        Attributes old = Attributes.builder().put(KeyType.AES).build();
-        assertThat(PersistedIds.levelOf(old)).isEqualTo(ClusterLevel.LOWEST);
-        assertThat(PersistedIds.levelOf(
-                        Attributes.builder().put(KeyType.CRATON_XWING).build()))
-                .isEqualTo(3);
-        assertThat(PersistedIds.levelOf(Attributes.builder()
-                        .put(AttributeType.ALLOWED_MECHANISMS, AttributeValue.of(List.of(Mechanism.TLS_MAC)))
-                        .build()))
-                .isEqualTo(3);
-        assertThat(PersistedIds.levelOf(Attributes.builder()
-                        .put(AttributeType.ALWAYS_AUTHENTICATE, true)
-                        .build()))
-                .isEqualTo(3);
-        Attributes nested = Attributes.builder().put(KeyType.SHA256_HMAC).build();
-        assertThat(PersistedIds.levelOf(Attributes.builder()
-                        .put(AttributeType.DERIVE_TEMPLATE, new AttributeValue.Nested(nested))
-                        .build()))
-                .isEqualTo(3);
-    }
-
-    /** Nodes of an older build could store such a key but not use it. */
-    @Test
-    void aKeyOnABrainpoolCurveNeedsTheLevelThatBroughtThem() {
-        for (NamedCurve curve : NamedCurve.values()) {
-            Attributes key = Attributes.builder()
-                    .put(AttributeType.EC_PARAMS, curve.ecParams())
-                    .build();
-            assertThat(PersistedIds.levelOf(key))
-                    .isEqualTo(curve.family() == NamedCurve.Family.BRAINPOOL ? 4 : ClusterLevel.LOWEST);
-        }
-    }
-
     private static <T extends Enum<T>> String lines(
             String kind, T[] values, ToIntFunction<T> id, Function<T, String> name) {
         return Arrays.stream(values)
-                .map(value -> kind + " " + id.applyAsInt(value) + " " + name.apply(value) + " "
-                        + PersistedIds.levelOf(value) + "\n")
+                .map(value -> kind + " " + id.applyAsInt(value) + " " + name.apply(value) + "\n")
                 .collect(Collectors.joining());
     }
 }

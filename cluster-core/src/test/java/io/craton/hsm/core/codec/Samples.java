@@ -65,9 +65,11 @@ final class Samples {
 
     static final Octets FINGERPRINT = Octets.wrap(new byte[16]);
 
+    static final UserAndTime BY = new UserAndTime(new KeyUser("alice", true), 1_000);
+
     static final List<TokenEvent> TOKEN_EVENTS = List.of(
             new TokenEvent.TokenInitialized(CAUSE, "täst", "0123456789abcdef", WRAPPED),
-            new TokenEvent.PinTryCounted(CAUSE, Role.SECURITY_OFFICER, false),
+            new TokenEvent.PinTryCounted(CAUSE, Role.SECURITY_OFFICER),
             new TokenEvent.PinTryFailed(CAUSE),
             new TokenEvent.LoggedIn(CAUSE, Role.USER, Octets.ofHex("10c1")),
             new TokenEvent.LoggedOut(CAUSE),
@@ -77,7 +79,7 @@ final class Samples {
             new TokenEvent.AllSessionsClosed(CAUSE),
             new TokenEvent.ApplicationAttached(APPLICATION, "node2"),
             new TokenEvent.ApplicationDetached(APPLICATION, "node2"),
-            new TokenEvent.ObjectsCreated(CAUSE, List.of(OBJECT, object(ObjectHandle.ofToken(6), false))),
+            new TokenEvent.ObjectsCreated(CAUSE, List.of(OBJECT, object(ObjectHandle.ofToken(6), false)), BY),
             new TokenEvent.ObjectChanged(CAUSE, OBJECT),
             new TokenEvent.ObjectDestroyed(CAUSE, OBJECT.handle()),
             new TokenEvent.ApplicationEvicted(APPLICATION, CAUSE.request()),
@@ -90,7 +92,6 @@ final class Samples {
             new TokenEvent.PinProved(CAUSE, Role.USER, Fault.SESSION_HANDLE_INVALID),
             new TokenEvent.EncryptionsReserved(FINGERPRINT, 256, 512),
             new TokenEvent.ObjectDestroyed(new Cause(CAUSE.request(), 39, Optional.of(FINGERPRINT)), OBJECT.handle()),
-            new TokenEvent.PinTryCounted(CAUSE, Role.USER, true),
             new TokenEvent.PinUnlocked(Role.SECURITY_OFFICER, CAUSE.request()),
             new TokenEvent.TokenConfigured("täst", 12, CAUSE.request()),
             new TokenEvent.TokenBlanked(CAUSE.request()),
@@ -116,10 +117,9 @@ final class Samples {
                             2,
                             KeyVersion.Stage.CURRENT,
                             1_000,
-                            Optional.of(new RotationSchedule(2_000, 500, true, 3_000))))),
+                            Optional.of(new RotationSchedule(2_000, 500, true, 3_000)))),
+                    Optional.of(BY)),
             new TokenEvent.Duplicated(ObjectHandle.ofToken(1), true),
-            new TokenEvent.ObjectsAttributed(
-                    List.of(OBJECT.handle()), new UserAndTime(new KeyUser("alice", true), 1_000)),
             new TokenEvent.UsesReported(new UsageReport(
                     "node1/0011",
                     3,

@@ -150,7 +150,7 @@ final class TokenEventCodecTest {
     }
 
     private static TokenEvent created(int count) {
-        return new TokenEvent.ObjectsCreated(Samples.CAUSE, Collections.nCopies(count, Samples.OBJECT));
+        return new TokenEvent.ObjectsCreated(Samples.CAUSE, Collections.nCopies(count, Samples.OBJECT), Samples.BY);
     }
 
     private static void assertUnwritable(TokenEvent event) {

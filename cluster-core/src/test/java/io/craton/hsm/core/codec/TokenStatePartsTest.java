@@ -109,6 +109,6 @@ final class TokenStatePartsTest {
     }
 
     private static TokenState with(TokenState state, StoredObject object) {
-        return TokenMachine.evolve(state, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(object)));
+        return TokenMachine.evolve(state, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(object), Samples.BY));
     }
 }

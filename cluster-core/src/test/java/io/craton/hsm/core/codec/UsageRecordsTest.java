@@ -25,9 +25,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class UsageRecordsTest {
+    private final TokenState created = TokenMachine.evolve(
+            Samples.TOKEN_STATE, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(Samples.OBJECT), Samples.BY));
     private final TokenState state = Samples.TOKEN_EVENTS.stream()
-            .filter(event -> event instanceof TokenEvent.ObjectsAttributed || event instanceof TokenEvent.UsesReported)
-            .reduce(Samples.TOKEN_STATE, TokenMachine::evolve, (_, last) -> last);
+            .filter(event -> event instanceof TokenEvent.UsesReported)
+            .reduce(created, TokenMachine::evolve, (_, last) -> last);
 
     @Test
     void writesTheBytesItHasAlwaysWritten() {
@@ -61,8 +63,7 @@ final class UsageRecordsTest {
         for (int number = 10; number < 7_000; number++) {
             ObjectHandle handle = ObjectHandle.ofToken(number);
             StoredObject object = new StoredObject(handle, Samples.OBJECT.uid(), false, Octets.EMPTY, Optional.empty());
-            large = TokenMachine.evolve(large, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(object)));
-            large = TokenMachine.evolve(large, new TokenEvent.ObjectsAttributed(List.of(handle), by));
+            large = TokenMachine.evolve(large, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(object), by));
         }
 
         List<Supplier<byte[]>> parts = TokenStateParts.encode(large);

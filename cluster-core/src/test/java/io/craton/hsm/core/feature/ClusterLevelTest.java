@@ -66,10 +66,10 @@ class ClusterLevelTest {
 
     @Test
     void aFeatureIsInTheLevelsFromItsOwnOn() {
-        assertThat(Feature.CLUSTER_KEY_RING.isIn(ClusterLevel.NONE)).isFalse();
-        assertThat(Feature.CLUSTER_KEY_RING.isIn(new ClusterLevel(1))).isFalse();
-        assertThat(Feature.CLUSTER_KEY_RING.isIn(TWO)).isTrue();
-        assertThat(Feature.CLUSTER_KEY_RING.isIn(new ClusterLevel(3))).isTrue();
+        assertThat(Feature.SYNTHETIC.isIn(ClusterLevel.NONE)).isFalse();
+        assertThat(Feature.SYNTHETIC.isIn(new ClusterLevel(1))).isFalse();
+        assertThat(Feature.SYNTHETIC.isIn(TWO)).isTrue();
+        assertThat(Feature.SYNTHETIC.isIn(new ClusterLevel(3))).isTrue();
     }
 
     @Test

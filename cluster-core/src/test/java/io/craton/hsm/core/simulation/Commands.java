@@ -7,6 +7,8 @@ import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,11 +30,14 @@ final class Commands {
                 new TokenCommand.CloseParkedSession(session, cause.request());
             case ClientOperation.CloseAll() -> new TokenCommand.CloseAllSessions(cause);
             case ClientOperation.LogIn(var session, boolean _) ->
-                new TokenCommand.CountPinTry(cause, new TokenCommand.PinUse.ForLogin(session, Role.USER), true);
+                new TokenCommand.CountPinTry(cause, new TokenCommand.PinUse.ForLogin(session, Role.USER));
             case ClientOperation.LogOut(var session) -> new TokenCommand.LogOut(cause, session);
             case ClientOperation.Create(var session, boolean isPrivate) ->
                 new TokenCommand.CreateObjects(
-                        cause, session, List.of(new NewObject(UID, isPrivate, version(world), Optional.of(MATERIAL))));
+                        cause,
+                        session,
+                        List.of(new NewObject(UID, isPrivate, version(world), Optional.of(MATERIAL))),
+                        new UserAndTime(new KeyUser("web", false), 0));
             case ClientOperation.Change(var session, ObjectHandle key) ->
                 new TokenCommand.ChangeObject(
                         cause, session, new StoredObject(key, UID, false, version(world), Optional.of(MATERIAL)));

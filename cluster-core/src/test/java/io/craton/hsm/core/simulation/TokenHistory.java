@@ -79,7 +79,6 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.KeyStatesChanged _,
                     TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
-                    TokenEvent.ObjectsAttributed _,
                     TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.PinUnlocked _,

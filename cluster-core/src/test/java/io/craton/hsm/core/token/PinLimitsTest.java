@@ -87,16 +87,6 @@ class PinLimitsTest {
     }
 
     @Test
-    void countsNothingForOwnersBeforeTheClusterHasTheLevelForIt() {
-        for (int i = 0; i < TokenLimits.MAX_PIN_TRIES; i++) {
-            life.done(new TokenCommand.CountPinTry(life.next(APP), use(APP), false));
-        }
-
-        assertThat(userPin().triesByOwner()).isEmpty();
-        assertThat(attempt(OTHER)).isEqualTo(Decision.refused(Fault.PIN_LOCKED));
-    }
-
-    @Test
     void aNewPinBeginsWithoutFailures() {
         life.locked(Role.USER).lockedFor(APP);
         SessionHandle session = session(OTHER);
@@ -159,7 +149,7 @@ class PinLimitsTest {
     }
 
     private Decision<TokenEvent> attempt(ApplicationId application) {
-        return decide(new TokenCommand.CountPinTry(life.next(application), use(application), true));
+        return decide(new TokenCommand.CountPinTry(life.next(application), use(application)));
     }
 
     private Decision<TokenEvent> decide(TokenCommand command) {
@@ -169,7 +159,7 @@ class PinLimitsTest {
     private void failTimes(ApplicationId application, int times) {
         for (int i = 0; i < times; i++) {
             Cause cause = life.next(application);
-            life.done(new TokenCommand.CountPinTry(cause, use(application), true));
+            life.done(new TokenCommand.CountPinTry(cause, use(application)));
             life.done(new TokenCommand.FailPinTry(cause));
         }
     }
@@ -177,7 +167,7 @@ class PinLimitsTest {
     private void logIn(ApplicationId application) {
         SessionHandle session = session(application);
         Cause cause = life.next(application);
-        life.done(new TokenCommand.CountPinTry(cause, use(application), true));
+        life.done(new TokenCommand.CountPinTry(cause, use(application)));
         life.done(new TokenCommand.LogIn(cause, session, Role.USER, LOGIN_KEY));
         life.done(new TokenCommand.LogOut(life.next(application), session));
     }

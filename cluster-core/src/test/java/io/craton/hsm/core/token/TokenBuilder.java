@@ -8,6 +8,8 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +20,7 @@ final class TokenBuilder {
     static final ApplicationId OTHER = application(2);
     static final WrappedSecret PIN = new WrappedSecret(Octets.ofHex("5a17"), 600_000, Octets.ofHex("b10b"));
     static final WrappedSecret NEW_PIN = new WrappedSecret(Octets.ofHex("5a18"), 600_000, Octets.ofHex("b10c"));
+    static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
     static final Octets LOGIN_KEY = Octets.ofHex("10c1");
 
     static final Octets INPUT = Octets.wrap(new byte[32]);
@@ -101,15 +104,16 @@ final class TokenBuilder {
     TokenBuilder withObjects() {
         SessionHandle session = open(OTHER, true);
         done(new TokenCommand.LogIn(next(OTHER), session, Role.USER, LOGIN_KEY));
-        done(new TokenCommand.CreateObjects(next(OTHER), session, List.of(newObject(false), newObject(true))));
+        done(new TokenCommand.CreateObjects(next(OTHER), session, List.of(newObject(false), newObject(true)), BY));
         done(new TokenCommand.LogOut(next(OTHER), session));
         done(new TokenCommand.CloseSession(next(OTHER), session));
         return this;
     }
 
+    /** Two further owners have used all attempts. */
     TokenBuilder locked(Role role) {
         for (int i = 0; i < TokenLimits.MAX_PIN_TRIES; i++) {
-            evolve(new TokenEvent.PinTryCounted(next(OTHER), role, false));
+            evolve(new TokenEvent.PinTryCounted(next(application(8 + i / TokenLimits.MAX_PIN_TRIES_OF_OWNER)), role));
         }
         return this;
     }
@@ -117,7 +121,7 @@ final class TokenBuilder {
     /** The owner has used all its attempts at the user PIN, but other owners have not. */
     TokenBuilder lockedFor(ApplicationId application) {
         for (int i = 0; i < TokenLimits.MAX_PIN_TRIES_OF_OWNER; i++) {
-            evolve(new TokenEvent.PinTryCounted(next(application), Role.USER, true));
+            evolve(new TokenEvent.PinTryCounted(next(application), Role.USER));
         }
         return this;
     }

@@ -15,10 +15,8 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
-import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UseCount;
-import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,19 +92,16 @@ final class TokenMachineTableTest {
         commands.put(
                 "InitializeToken(blank)",
                 new TokenCommand.InitializeToken(mine, true, "new", "0123456789abcdef", NEW_PIN));
-        commands.put("CountPinTry(init)", new TokenCommand.CountPinTry(mine, new PinUse.ForInitialization(), true));
-        commands.put(
-                "CountPinTry(user)", new TokenCommand.CountPinTry(mine, new PinUse.ForLogin(FIRST, Role.USER), true));
+        commands.put("CountPinTry(init)", new TokenCommand.CountPinTry(mine, new PinUse.ForInitialization()));
+        commands.put("CountPinTry(user)", new TokenCommand.CountPinTry(mine, new PinUse.ForLogin(FIRST, Role.USER)));
         commands.put(
                 "CountPinTry(SO)",
-                new TokenCommand.CountPinTry(mine, new PinUse.ForLogin(FIRST, Role.SECURITY_OFFICER), true));
-        commands.put(
-                "CountPinTry(change)",
-                new TokenCommand.CountPinTry(mine, new PinUse.ForChange(FIRST, Role.USER), true));
+                new TokenCommand.CountPinTry(mine, new PinUse.ForLogin(FIRST, Role.SECURITY_OFFICER)));
+        commands.put("CountPinTry(change)", new TokenCommand.CountPinTry(mine, new PinUse.ForChange(FIRST, Role.USER)));
         commands.put("FailPinTry", new TokenCommand.FailPinTry(mine));
         commands.put("LogIn(user)", new TokenCommand.LogIn(mine, FIRST, Role.USER, LOGIN_KEY));
         commands.put("LogIn(SO)", new TokenCommand.LogIn(mine, FIRST, Role.SECURITY_OFFICER, LOGIN_KEY));
-        commands.put("CountPinTry(use)", new TokenCommand.CountPinTry(mine, new PinUse.ForUse(FIRST), true));
+        commands.put("CountPinTry(use)", new TokenCommand.CountPinTry(mine, new PinUse.ForUse(FIRST)));
         commands.put("LogInForUse", new TokenCommand.LogInForUse(mine, FIRST, PRIVATE_OBJECT, 1, 0));
         commands.put("SpendLogin", new TokenCommand.SpendLogin(APP, FIRST, PRIVATE_OBJECT, 1, TokenBuilder.INPUT, 0));
         commands.put("LogOut", new TokenCommand.LogOut(mine, FIRST));
@@ -152,19 +147,16 @@ final class TokenMachineTableTest {
         commands.put("ReserveEncryptions", new TokenCommand.ReserveEncryptions(TokenBuilder.INPUT, 1_000));
         commands.put(
                 "CreateObjects(public)",
-                new TokenCommand.CreateObjects(mine, FIRST, List.of(TokenBuilder.newObject(false))));
+                new TokenCommand.CreateObjects(mine, FIRST, List.of(TokenBuilder.newObject(false)), TokenBuilder.BY));
         commands.put(
                 "CreateObjects(private)",
-                new TokenCommand.CreateObjects(mine, FIRST, List.of(TokenBuilder.newObject(true))));
-        UserAndTime by = new UserAndTime(new KeyUser("web", false), 1_000);
-        commands.put(
-                "CreateObjectsAs",
-                new TokenCommand.CreateObjectsAs(
-                        new TokenCommand.CreateObjects(mine, FIRST, List.of(TokenBuilder.newObject(true))), by));
+                new TokenCommand.CreateObjects(mine, FIRST, List.of(TokenBuilder.newObject(true)), TokenBuilder.BY));
         commands.put(
                 "ReportUses",
                 new TokenCommand.ReportUses(new UsageReport(
-                        "node1/00", 1, List.of(new UsageReport.Entry(PUBLIC_OBJECT, new UseCount(1, by))))));
+                        "node1/00",
+                        1,
+                        List.of(new UsageReport.Entry(PUBLIC_OBJECT, new UseCount(1, TokenBuilder.BY))))));
         commands.put("ChangeObject(public)", change(mine, PUBLIC_OBJECT, false));
         commands.put("ChangeObject(private)", change(mine, PRIVATE_OBJECT, true));
         commands.put("ChangeObject(to private)", change(mine, PUBLIC_OBJECT, true));
@@ -195,17 +187,17 @@ final class TokenMachineTableTest {
     void refusesSessionsOfAnotherApplicationInEveryState() {
         Cause theirs = TokenBuilder.cause(OTHER, FRESH);
         List<TokenCommand> foreign = List.of(
-                new TokenCommand.CountPinTry(theirs, new PinUse.ForLogin(FIRST, Role.USER), true),
-                new TokenCommand.CountPinTry(theirs, new PinUse.ForChange(FIRST, Role.USER), true),
+                new TokenCommand.CountPinTry(theirs, new PinUse.ForLogin(FIRST, Role.USER)),
+                new TokenCommand.CountPinTry(theirs, new PinUse.ForChange(FIRST, Role.USER)),
                 new TokenCommand.LogIn(theirs, FIRST, Role.USER, LOGIN_KEY),
-                new TokenCommand.CountPinTry(theirs, new PinUse.ForUse(FIRST), true),
+                new TokenCommand.CountPinTry(theirs, new PinUse.ForUse(FIRST)),
                 new TokenCommand.LogInForUse(theirs, FIRST, PRIVATE_OBJECT, 1, 0),
                 new TokenCommand.LogOut(theirs, FIRST),
                 new TokenCommand.SetUserPin(theirs, FIRST, NEW_PIN),
                 new TokenCommand.ChangePin(theirs, FIRST, Role.USER, NEW_PIN),
                 new TokenCommand.CloseSession(theirs, FIRST),
                 new TokenCommand.Attach(OTHER, FIRST, "node2"),
-                new TokenCommand.CreateObjects(theirs, FIRST, List.of(TokenBuilder.newObject(false))),
+                new TokenCommand.CreateObjects(theirs, FIRST, List.of(TokenBuilder.newObject(false)), TokenBuilder.BY),
                 change(theirs, PUBLIC_OBJECT, false),
                 new TokenCommand.DestroyObject(theirs, FIRST, PUBLIC_OBJECT));
         states().forEach((name, state) -> {

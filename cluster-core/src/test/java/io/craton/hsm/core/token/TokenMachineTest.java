@@ -160,7 +160,7 @@ final class TokenMachineTest {
     void doesNotChargeARightPinWhoseUseIsRefused() {
         TokenBuilder life = TokenBuilder.ready().withSession(true);
         Cause request = life.next(APP);
-        life.done(new TokenCommand.CountPinTry(request, new PinUse.ForLogin(FIRST, Role.USER), true));
+        life.done(new TokenCommand.CountPinTry(request, new PinUse.ForLogin(FIRST, Role.USER)));
         life.done(new TokenCommand.CloseSession(life.next(APP), FIRST));
         TokenCommand login = new TokenCommand.LogIn(request, FIRST, Role.USER, LOGIN_KEY);
         Result refused = new Result.Failed(Fault.SESSION_HANDLE_INVALID);
@@ -175,7 +175,7 @@ final class TokenMachineTest {
     void recordsNoRefusalForAnApplicationThatIsGone() {
         TokenBuilder life = TokenBuilder.ready().withSession(true);
         Cause request = life.next(APP);
-        life.done(new TokenCommand.CountPinTry(request, new PinUse.ForLogin(FIRST, Role.USER), true));
+        life.done(new TokenCommand.CountPinTry(request, new PinUse.ForLogin(FIRST, Role.USER)));
         life.done(new TokenCommand.EvictApplication(APP, life.next(OTHER).request()));
         life.done(new TokenCommand.LogIn(request, FIRST, Role.USER, LOGIN_KEY));
         assertThat(life.state().application(APP)).isEmpty();
@@ -283,16 +283,21 @@ final class TokenMachineTest {
         TokenBuilder life = TokenBuilder.ready().withSession(true);
         List<NewObject> most = Collections.nCopies(TokenLimits.MAX_OBJECTS_AT_ONCE, newObject(false));
         List<NewObject> tooMany = Collections.nCopies(TokenLimits.MAX_OBJECTS_AT_ONCE + 1, newObject(false));
-        life.done(new TokenCommand.CreateObjects(life.next(APP), FIRST, most));
-        assertRefused(life, new TokenCommand.CreateObjects(life.next(APP), FIRST, tooMany), Fault.ARGUMENTS_BAD);
+        life.done(new TokenCommand.CreateObjects(life.next(APP), FIRST, most, TokenBuilder.BY));
+        assertRefused(
+                life,
+                new TokenCommand.CreateObjects(life.next(APP), FIRST, tooMany, TokenBuilder.BY),
+                Fault.ARGUMENTS_BAD);
 
         List<StoredObject> nearlyAll = new ArrayList<>();
         for (int i = life.state().objects().size(); i < TokenLimits.MAX_OBJECTS - 1; i++) {
             nearlyAll.add(newObject(false).withHandle(ObjectHandle.ofToken(i + 1)));
         }
-        life.evolve(new TokenEvent.ObjectsCreated(life.next(APP), nearlyAll));
+        life.evolve(new TokenEvent.ObjectsCreated(life.next(APP), nearlyAll, TokenBuilder.BY));
         assertRefused(
-                life, new TokenCommand.CreateObjects(life.next(APP), FIRST, most.subList(0, 2)), Fault.DEVICE_MEMORY);
+                life,
+                new TokenCommand.CreateObjects(life.next(APP), FIRST, most.subList(0, 2), TokenBuilder.BY),
+                Fault.DEVICE_MEMORY);
         life.done(create(life.next(APP)));
         assertRefused(life, create(life.next(APP)), Fault.DEVICE_MEMORY);
     }
@@ -448,11 +453,11 @@ final class TokenMachineTest {
     }
 
     private static TokenCommand countUserTry(Cause cause) {
-        return new TokenCommand.CountPinTry(cause, new PinUse.ForLogin(FIRST, Role.USER), true);
+        return new TokenCommand.CountPinTry(cause, new PinUse.ForLogin(FIRST, Role.USER));
     }
 
     private static TokenCommand create(Cause cause) {
-        return new TokenCommand.CreateObjects(cause, FIRST, List.of(newObject(false)));
+        return new TokenCommand.CreateObjects(cause, FIRST, List.of(newObject(false)), TokenBuilder.BY);
     }
 
     private static void assertRefused(TokenBuilder life, TokenCommand command, Fault fault) {
@@ -474,7 +479,7 @@ final class TokenMachineTest {
         RequestId request = new RequestId(APP, 60);
         Octets content = Octets.ofHex("01010101010101010101010101010101");
         Cause creating = new Cause(request, 0, Optional.of(content));
-        life.evolve(new TokenEvent.ObjectsCreated(creating, List.of()));
+        life.evolve(new TokenEvent.ObjectsCreated(creating, List.of(), TokenBuilder.BY));
 
         Cause destroying = new Cause(request, 0, Optional.of(Octets.ofHex("02020202020202020202020202020202")));
         assertThat(TokenMachine.decide(life.state(), new TokenCommand.DestroyObject(destroying, FIRST, PUBLIC_OBJECT)))

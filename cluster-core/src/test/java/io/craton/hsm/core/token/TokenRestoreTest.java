@@ -30,7 +30,8 @@ class TokenRestoreTest {
                 .mapToObj(counter -> TokenBuilder.newObject(true).withHandle(ObjectHandle.ofToken(counter)))
                 .toList();
         TokenState source = TokenBuilder.ready()
-                .evolve(new TokenEvent.ObjectsCreated(TokenBuilder.cause(TokenBuilder.APP, 9), objects))
+                .evolve(new TokenEvent.ObjectsCreated(
+                        TokenBuilder.cause(TokenBuilder.APP, 9), objects, TokenBuilder.BY))
                 .evolve(new TokenEvent.EncryptionsReserved(COUNTED, 0, 512))
                 .state();
         return TokenPart.of(source, _ -> true);

@@ -72,7 +72,7 @@ public final class TokenWalk {
         int app = random.nextInt(APPLICATIONS);
         return switch (random.nextInt(40)) {
             case 0 -> initialize(app);
-            case 1, 2 -> new TokenCommand.CountPinTry(cause(app), use(app), random.nextBoolean());
+            case 1, 2 -> new TokenCommand.CountPinTry(cause(app), use(app));
             case 3 -> new TokenCommand.FailPinTry(repeatable(app));
             case 4, 5, 6 -> new TokenCommand.LogIn(cause(app), session(app), role(), octets(60));
             case 7 -> new TokenCommand.LogOut(cause(app), session(app));
@@ -83,7 +83,8 @@ public final class TokenWalk {
             case 17 -> new TokenCommand.CloseAllSessions(cause(app));
             case 18 -> new TokenCommand.Attach(application(app), session(app), node());
             case 19 -> new TokenCommand.Detach(application(app), node());
-            case 20, 21, 22, 23, 24 -> new TokenCommand.CreateObjects(cause(app), session(app), newObjects());
+            case 20, 21, 22, 23, 24 ->
+                new TokenCommand.CreateObjects(cause(app), session(app), newObjects(), TokenBuilder.BY);
             case 25, 26 ->
                 new TokenCommand.ChangeObject(
                         cause(app), session(app), newObject().withHandle(object()));
@@ -120,7 +121,7 @@ public final class TokenWalk {
     /** Usually the request whose PIN attempt was counted last. */
     private Cause repeatable(int app) {
         for (int i = steps.size() - 1; i >= 0; i--) {
-            if (steps.get(i).command() instanceof TokenCommand.CountPinTry(Cause cause, PinUse _, boolean _)) {
+            if (steps.get(i).command() instanceof TokenCommand.CountPinTry(Cause cause, PinUse _)) {
                 return cause;
             }
         }

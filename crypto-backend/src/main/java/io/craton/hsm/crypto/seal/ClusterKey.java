@@ -38,7 +38,6 @@ public final class ClusterKey implements AutoCloseable {
     /** Replaced only while holding this object's monitor. */
     private volatile KeyRing ring;
 
-    private volatile boolean marking;
     private volatile boolean activeKnown = true;
 
     /**
@@ -57,7 +56,7 @@ public final class ClusterKey implements AutoCloseable {
         this.provided = provided;
         this.ring = ring;
         for (Purpose purpose : Purpose.values()) {
-            sealers.put(purpose, new RingSealer(purpose, () -> this.ring, () -> marking));
+            sealers.put(purpose, new RingSealer(purpose, () -> this.ring));
         }
     }
 
@@ -161,11 +160,6 @@ public final class ClusterKey implements AutoCloseable {
     /** Whether a key file may have this length. */
     public static boolean isFileLength(long bytes) {
         return KeyRingFile.isLength(bytes);
-    }
-
-    /** From now on, sealed blobs include the ID of their key. */
-    public void markBlobs() {
-        marking = true;
     }
 
     /** The keys this node has, oldest first. */

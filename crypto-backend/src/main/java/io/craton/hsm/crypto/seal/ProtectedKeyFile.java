@@ -117,7 +117,7 @@ public final class ProtectedKeyFile {
                     protection.method().usesDevice() ? wrap(fileKey, devices.of(protection.method())) : Octets.EMPTY,
                     ring.keys().stream()
                             .map(key -> fileKey.withBytes(
-                                    bytes -> key.sealer(Purpose.RING).sealMarked(bytes, CHALLENGE_CONTEXT)))
+                                    bytes -> key.sealer(Purpose.RING).seal(bytes, CHALLENGE_CONTEXT)))
                             .toList());
             return new ProtectedKeyFile(header, OneTimeSeal.seal(fileKey, plain, header.encoded()));
         }
@@ -167,7 +167,7 @@ public final class ProtectedKeyFile {
     }
 
     static Optional<Secret> answer(KeyRing ring, List<Octets> challenges) {
-        Sealer sealer = new RingSealer(Purpose.RING, () -> ring, () -> true);
+        Sealer sealer = new RingSealer(Purpose.RING, () -> ring);
         for (Octets challenge : challenges) {
             Optional<Secret> fileKey = sealer.openSecret(challenge, CHALLENGE_CONTEXT);
             if (fileKey.isPresent()) {

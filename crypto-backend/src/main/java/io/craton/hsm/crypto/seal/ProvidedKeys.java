@@ -102,10 +102,8 @@ final class ProvidedKeys {
         try {
             ByteBuffer retired = ByteBuffer.wrap(plain);
             ring.retiredMacKeys().forEach(key -> key.writeTo(retired));
-            byte[] sealed = ring.active()
-                    .sealer(Purpose.RING)
-                    .sealMarked(plain, CONTEXT)
-                    .toByteArray();
+            byte[] sealed =
+                    ring.active().sealer(Purpose.RING).seal(plain, CONTEXT).toByteArray();
             AtomicFile.replace(
                     state,
                     ByteBuffer.allocate(KeyId.BYTES + sealed.length)

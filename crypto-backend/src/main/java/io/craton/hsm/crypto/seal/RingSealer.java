@@ -2,39 +2,28 @@ package io.craton.hsm.crypto.seal;
 
 import io.craton.hsm.core.Octets;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Seals under the currently active key of the ring, and opens blobs sealed under any of its keys. Thread-safe. */
 final class RingSealer implements Sealer {
     private final Purpose purpose;
     private final Supplier<KeyRing> ring;
-    private final BooleanSupplier marking;
 
-    /** @param marking whether blobs include their key ID, which nodes at level 1 do not understand */
-    RingSealer(Purpose purpose, Supplier<KeyRing> ring, BooleanSupplier marking) {
+    RingSealer(Purpose purpose, Supplier<KeyRing> ring) {
         this.purpose = purpose;
         this.ring = ring;
-        this.marking = marking;
     }
 
     @Override
     public Octets seal(byte[] plain, byte[] context) {
-        RootSealer active = ring.get().active().sealer(purpose);
-        return marking.getAsBoolean() ? active.sealMarked(plain, context) : active.seal(plain, context);
+        return ring.get().active().sealer(purpose).seal(plain, context);
     }
 
     @Override
     public Optional<byte[]> open(Octets blob, byte[] context) {
-        KeyRing present = ring.get();
-        Optional<KeyId> named = RootSealer.keyOf(blob);
-        if (named.isPresent()) {
-            return present.find(named.get()).flatMap(key -> key.sealer(purpose).open(blob, context));
-        }
-        return present.keys().stream()
-                .map(key -> key.sealer(purpose).open(blob, context))
-                .flatMap(Optional::stream)
-                .findFirst();
+        return RootSealer.keyOf(blob)
+                .flatMap(ring.get()::find)
+                .flatMap(key -> key.sealer(purpose).open(blob, context));
     }
 
     @Override

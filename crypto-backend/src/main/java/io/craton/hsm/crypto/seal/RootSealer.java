@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Seals with AES-256-GCM under keys derived from one root key. A blob is version (1) | purpose (1) | salt (16) | nonce
- * (12) | ciphertext | tag (16). In version 2, the root key ID (8) follows the purpose. The header and the caller's
+ * (12) | ciphertext | tag (16). Blobs under a cluster key are marked: they have version 2, and the root key ID
+ * (8) follows the purpose. The header and the caller's
  * context are authenticated.
  *
  * <p>The key is derived with HKDF-SHA256 from the root key, the salt and the purpose. Each sealer has a random salt and
@@ -85,16 +85,7 @@ final class RootSealer implements Sealer, AutoCloseable {
     @Override
     public Octets seal(byte[] plain, byte[] context) {
         requireOpen();
-        byte[] header = new byte[ID_OFFSET + SALT_BYTES + NONCE_BYTES];
-        header[0] = UNMARKED;
-        header[1] = purpose;
-        return seal(header, plain, context);
-    }
-
-    /** Seals into a marked blob, which includes the root key ID. */
-    Octets sealMarked(byte[] plain, byte[] context) {
-        requireOpen();
-        byte[] beginning = beginning(purpose, Objects.requireNonNull(id));
+        byte[] beginning = id == null ? new byte[] {UNMARKED, purpose} : beginning(purpose, id);
         return seal(Arrays.copyOf(beginning, beginning.length + SALT_BYTES + NONCE_BYTES), plain, context);
     }
 

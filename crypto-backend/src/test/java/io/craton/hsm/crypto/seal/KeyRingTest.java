@@ -60,24 +60,19 @@ class KeyRingTest {
     }
 
     @Test
-    void blobsIncludeTheirKeyIdOnlyWhenEnabled() {
+    void blobsIncludeTheirKeyId() {
         try (ClusterKey key = ClusterKey.of(key(1))) {
-            Octets before = seal(key);
-            key.markBlobs();
-            Octets after = seal(key);
-            assertThat(before.at(0)).isEqualTo((byte) 1);
-            assertThat(after.at(0)).isEqualTo((byte) 2);
-            assertThat(HexFormat.of().formatHex(after.toByteArray(), 2, 10))
+            Octets blob = seal(key);
+            assertThat(blob.at(0)).isEqualTo((byte) 2);
+            assertThat(HexFormat.of().formatHex(blob.toByteArray(), 2, 10))
                     .isEqualTo(key.active().toString());
-            assertThat(opens(key, before)).isTrue();
-            assertThat(opens(key, after)).isTrue();
+            assertThat(opens(key, blob)).isTrue();
         }
     }
 
     @Test
     void opensNoMarkedBlobThatWasAlteredInAnyByte() {
         try (ClusterKey key = ClusterKey.of(key(1))) {
-            key.markBlobs();
             byte[] blob = seal(key).toByteArray();
             for (int i = 0; i < blob.length; i++) {
                 byte[] altered = blob.clone();
@@ -95,8 +90,6 @@ class KeyRingTest {
         try (ClusterKey key = ClusterKey.load(file(key(1)));
                 ClusterKey onlyOld = ClusterKey.of(key(1));
                 ClusterKey onlyNew = ClusterKey.of(key(2))) {
-            Octets unmarked = seal(key);
-            key.markBlobs();
             Octets old = seal(key);
             SealedKey added = key.seal(key(2));
             assertThat(added.id()).isEqualTo(onlyNew.active());
@@ -108,7 +101,7 @@ class KeyRingTest {
             Octets fresh = seal(key);
             assertThat(opens(onlyOld, fresh)).isFalse();
             assertThat(opens(onlyNew, fresh)).isTrue();
-            assertThat(Stream.of(unmarked, old, fresh)).allMatch(blob -> opens(key, blob));
+            assertThat(Stream.of(old, fresh)).allMatch(blob -> opens(key, blob));
         }
     }
 
@@ -131,7 +124,6 @@ class KeyRingTest {
         Octets old;
         KeyId second;
         try (ClusterKey key = ClusterKey.load(file)) {
-            key.markBlobs();
             old = seal(key);
             second = activated(key, key(2)).id();
             assertThat(key.sealer(Purpose.JOURNAL).isFormer(old)).isTrue();

@@ -34,7 +34,7 @@ class SealerTest {
         try (ClusterKey here = ClusterKey.of(key(1));
                 ClusterKey there = ClusterKey.of(key(1))) {
             Octets blob = here.sealer(Purpose.JOURNAL).seal(PLAIN, CONTEXT);
-            assertThat(blob.length()).isEqualTo(PLAIN.length + RootSealer.OVERHEAD_BYTES);
+            assertThat(blob.length()).isEqualTo(PLAIN.length + RootSealer.OVERHEAD_BYTES + KeyId.BYTES);
             assertThat(there.sealer(Purpose.JOURNAL).open(blob, CONTEXT)).hasValue(PLAIN);
         }
     }
@@ -87,7 +87,7 @@ class SealerTest {
             for (int t = 0; t < 8; t++) {
                 threads.execute(() -> {
                     for (int i = 0; i < 2000; i++) {
-                        headers.add(Octets.copyOf(sealer.seal(PLAIN, CONTEXT).toByteArray(), 0, 30));
+                        headers.add(Octets.copyOf(sealer.seal(PLAIN, CONTEXT).toByteArray(), 0, 30 + KeyId.BYTES));
                     }
                 });
             }

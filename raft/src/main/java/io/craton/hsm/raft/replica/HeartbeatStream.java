@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * a failure. Used by one thread.
  */
 final class HeartbeatStream extends ClientCall.Listener<SharedHeartbeat> implements AutoCloseable {
-    /** A connection that has been unusable for this long is replaced. A node of an older version refuses each one. */
+    /** A connection that has been unusable for this long is replaced. */
     static final Duration RETRY = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatStream.class);

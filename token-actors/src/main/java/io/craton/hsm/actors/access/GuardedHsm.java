@@ -12,12 +12,10 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.access.TokenBucket;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /**
  * Checks each request of an application against its {@link Requirement}, and counts calls and rejections. The edge
@@ -31,9 +29,9 @@ public final class GuardedHsm extends ForwardingHsm {
     private final RateSharing sharing;
 
     /** Starts the actor that receives the rate reports of other nodes. It ends with the system. */
-    public GuardedHsm(HsmService next, NodeSystem system, Supplier<ClusterLevel> level) {
+    public GuardedHsm(HsmService next, NodeSystem system) {
         super(next);
-        this.sharing = new RateSharing(system, traffic, level);
+        this.sharing = new RateSharing(system, traffic);
     }
 
     public ApplicationTraffic traffic() {

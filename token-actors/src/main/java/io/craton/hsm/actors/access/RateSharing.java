@@ -1,12 +1,9 @@
 package io.craton.hsm.actors.access;
 
 import io.craton.hsm.actors.system.NodeSystem;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -23,14 +20,12 @@ final class RateSharing {
 
     private final NodeSystem system;
     private final ApplicationTraffic traffic;
-    private final Supplier<ClusterLevel> level;
     private final Function<String, ActorRef<RateReport>> receivers;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
-    RateSharing(NodeSystem system, ApplicationTraffic traffic, Supplier<ClusterLevel> level) {
+    RateSharing(NodeSystem system, ApplicationTraffic traffic) {
         this.system = system;
         this.traffic = traffic;
-        this.level = level;
         this.receivers = system.actorsNamed(ACTOR_NAME);
         system.spawn(ACTOR_NAME, Behaviors.<RateReport>receiveMessage(report -> {
             traffic.charge(report);
@@ -50,7 +45,7 @@ final class RateSharing {
     private void report() {
         isScheduled.set(false);
         RateReport report = traffic.takeReport();
-        if (report.applications().isEmpty() || !Feature.APPLICATION_GRANTS.isIn(level.get())) {
+        if (report.applications().isEmpty()) {
             return;
         }
         for (String node : system.settings().names()) {

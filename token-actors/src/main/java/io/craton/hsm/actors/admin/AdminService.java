@@ -89,7 +89,6 @@ public interface AdminService {
      * Resets a PIN's failed-attempt counter, which unlocks it. The PIN does not change.
      *
      * @param by the requester, recorded with the change
-     * @return also FUNCTION_NOT_SUPPORTED if the cluster level is too low, as for {@link #blankToken}
      */
     Outcome<Outcome.Unit> unlockPin(SlotId slot, Role role, RequestId by, long deadlineNanos);
 

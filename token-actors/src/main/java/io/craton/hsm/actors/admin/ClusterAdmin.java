@@ -7,8 +7,6 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
@@ -29,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Cancellable;
@@ -60,24 +57,16 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     private final Map<String, NodeAnswer> known = new ConcurrentHashMap<>();
     private final Map<String, Instant> heard = new ConcurrentHashMap<>();
     private final PollingPace pace = new PollingPace();
-    private final Supplier<ClusterLevel> level;
     private final NodeFacts facts;
     private final Clock clock;
     private final ClusterTime time;
     private final Cancellable contact;
 
-    private ClusterAdmin(
-            NodeSystem system,
-            TokenAdminService tokens,
-            Supplier<ClusterLevel> level,
-            NodeFacts facts,
-            Clock clock,
-            ClusterTime time) {
+    private ClusterAdmin(NodeSystem system, TokenAdminService tokens, NodeFacts facts, Clock clock, ClusterTime time) {
         this.system = system;
         this.tokens = tokens;
         this.clock = clock;
         this.time = time;
-        this.level = level;
         this.facts = facts;
         this.own = system.spawn(ACTOR_NAME, AdminActor.create(facts, pace));
         this.resolver = ActorRefResolver.get(system.system());
@@ -98,11 +87,7 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
         List<String> names = names();
         known.keySet().retainAll(names);
         heard.keySet().retainAll(names);
-        if (Feature.STATUS_NOTICES.isIn(level.get())) {
-            announceChanges(names);
-        } else {
-            pace.changed();
-        }
+        announceChanges(names);
         if (names.stream().map(this::lastKnown).anyMatch(NodeAnswer.Silent.class::isInstance)) {
             pace.changed();
         }
@@ -127,19 +112,16 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
      * Starts this node's admin actor. The caller still owns the arguments.
      *
      * @param slots the same on every node
-     * @param level supplies the current cluster level
      */
     public static ClusterAdmin start(
             NodeSystem system,
             TokenClient tokens,
             int slots,
             NewPinSealer newPins,
-            Supplier<ClusterLevel> level,
             NodeFacts facts,
             Clock clock,
             ClusterTime time) {
-        return new ClusterAdmin(
-                system, new TokenAdminService(tokens, slots, newPins, level), level, facts, clock, time);
+        return new ClusterAdmin(system, new TokenAdminService(tokens, slots, newPins), facts, clock, time);
     }
 
     @Override
@@ -275,27 +257,27 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
 
     @Override
     public KeyStateService keyStates() {
-        return new KeyStateService(tokens, level);
+        return new KeyStateService(tokens);
     }
 
     @Override
     public KeyStatisticsService keyStatistics() {
-        return new KeyStatisticsService(tokens, level);
+        return new KeyStatisticsService(tokens);
     }
 
     @Override
     public KeyLimitService keyLimits() {
-        return new KeyLimitService(tokens, level);
+        return new KeyLimitService(tokens);
     }
 
     @Override
     public Outcome<Outcome.Unit> unlockPin(SlotId slot, Role role, RequestId by, long deadlineNanos) {
-        return tokens.recover(slot, deadlineNanos, new TokenCommand.UnlockPin(role, by));
+        return tokens.change(slot, deadlineNanos, new TokenCommand.UnlockPin(role, by));
     }
 
     @Override
     public Outcome<Outcome.Unit> blankToken(SlotId slot, String serial, RequestId by, long deadlineNanos) {
-        return tokens.recover(slot, deadlineNanos, new TokenCommand.BlankToken(serial, by));
+        return tokens.change(slot, deadlineNanos, new TokenCommand.BlankToken(serial, by));
     }
 
     @Override

@@ -2,43 +2,30 @@ package io.craton.hsm.actors.admin;
 
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitStatus;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
- * Reads and changes the usage limits of keys, without a PIN. Methods block until their deadline, and return
- * FUNCTION_NOT_SUPPORTED if the cluster level is too low. Thread-safe.
+ * Reads and changes the usage limits of keys, without a PIN. Methods block until their deadline. Thread-safe.
  */
 public final class KeyLimitService {
     private final TokenAdminService tokens;
-    private final Supplier<ClusterLevel> level;
 
-    KeyLimitService(TokenAdminService tokens, Supplier<ClusterLevel> level) {
+    KeyLimitService(TokenAdminService tokens) {
         this.tokens = tokens;
-        this.level = level;
-    }
-
-    /** Whether the cluster level allows limits. */
-    public boolean isAvailable() {
-        return Feature.USAGE_LIMITS.isIn(level.get());
     }
 
     /** A linearizable read. Only the blocks of nodes that do not answer, or that are in use right now, are still reserved. */
     public Outcome<LimitStatus> status(SlotId slot, ObjectHandle key, long deadlineNanos) {
-        return supported()
-                .flatMap(_ -> tokens.ask(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.ReadLimits(key, replyTo),
-                        TokenReply.Limits.class))
+                        TokenReply.Limits.class)
                 .map(TokenReply.Limits::status);
     }
 
@@ -48,12 +35,11 @@ public final class KeyLimitService {
      * @return also ARGUMENTS_BAD if the change has a {@link LimitChange#problem}, and DEVICE_MEMORY for too many keys
      */
     public Outcome<Outcome.Unit> change(SlotId slot, ObjectHandle key, LimitChange change, long deadlineNanos) {
-        return supported()
-                .flatMap(_ -> tokens.ask(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.ChangeLimits(key, change, replyTo),
-                        TokenReply.Answer.class))
+                        TokenReply.Answer.class)
                 .map(_ -> Outcome.Unit.UNIT);
     }
 
@@ -63,16 +49,11 @@ public final class KeyLimitService {
      * @param change turns it on or off first; a signature that has its one-time key by then still completes
      */
     public Outcome<Boolean> statefulSigning(SlotId slot, Optional<Boolean> change, long deadlineNanos) {
-        return supported()
-                .flatMap(_ -> tokens.ask(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.StatefulSigning(change, replyTo),
-                        TokenReply.StatefulSigningIs.class))
+                        TokenReply.StatefulSigningIs.class)
                 .map(TokenReply.StatefulSigningIs::isOn);
-    }
-
-    private Outcome<Outcome.Unit> supported() {
-        return isAvailable() ? Outcome.OK : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
     }
 }

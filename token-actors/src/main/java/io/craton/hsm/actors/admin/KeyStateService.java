@@ -2,44 +2,31 @@ package io.craton.hsm.actors.admin;
 
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.token.Result;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
- * Reads and changes the states of keys, without a PIN. Methods block until their deadline, and return
- * FUNCTION_NOT_SUPPORTED unless it {@link #isAvailable}. Thread-safe.
+ * Reads and changes the states of keys, without a PIN. Methods block until their deadline. Thread-safe.
  */
 public final class KeyStateService {
     private final TokenAdminService tokens;
-    private final Supplier<ClusterLevel> level;
 
-    KeyStateService(TokenAdminService tokens, Supplier<ClusterLevel> level) {
+    KeyStateService(TokenAdminService tokens) {
         this.tokens = tokens;
-        this.level = level;
-    }
-
-    /** Whether the cluster level allows states. */
-    public boolean isAvailable() {
-        return Feature.KEY_STATES.isIn(level.get());
     }
 
     /** See {@link io.craton.hsm.core.token.KeyStateDecisions#status}. */
     public Outcome<KeyStatus> status(SlotId slot, ObjectHandle key, long deadlineNanos) {
-        return supported()
-                .flatMap(_ -> tokens.ask(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.ReadKeyState(key, replyTo),
-                        TokenReply.KeyStateRead.class))
+                        TokenReply.KeyStateRead.class)
                 .map(TokenReply.KeyStateRead::status);
     }
 
@@ -48,37 +35,30 @@ public final class KeyStateService {
      */
     public Outcome<List<ObjectHandle>> change(
             SlotId slot, ObjectHandle key, StateChange change, long liftsMillis, long deadlineNanos) {
-        return supported()
-                .flatMap(_ -> tokens.ask(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.ChangeKeyState(key, change, liftsMillis, replyTo),
-                        TokenReply.Answer.class))
+                        TokenReply.Answer.class)
                 .map(answer -> ((Result.Objects) answer.result()).handles());
     }
 
     /** What the token knows about copies and backups of a key. */
     public Outcome<TokenReply.DuplicatesRead> duplicates(SlotId slot, ObjectHandle key, long deadlineNanos) {
-        return supported()
-                .flatMap(_ -> tokens.ask(
-                        slot,
-                        deadlineNanos,
-                        replyTo -> new TokenMessage.ReadDuplicates(key, replyTo),
-                        TokenReply.DuplicatesRead.class));
+        return tokens.ask(
+                slot,
+                deadlineNanos,
+                replyTo -> new TokenMessage.ReadDuplicates(key, replyTo),
+                TokenReply.DuplicatesRead.class);
     }
 
     /** See {@link io.craton.hsm.core.token.KeyStateDecisions#repeat}. */
     public Outcome<Outcome.Unit> repeat(SlotId slot, ObjectHandle key, StateChange change, long deadlineNanos) {
-        return supported()
-                .flatMap(_ -> tokens.ask(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.RepeatKeyState(key, change, replyTo),
-                        TokenReply.Answer.class))
+                        TokenReply.Answer.class)
                 .map(_ -> Outcome.Unit.UNIT);
-    }
-
-    private Outcome<Outcome.Unit> supported() {
-        return isAvailable() ? Outcome.OK : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
     }
 }

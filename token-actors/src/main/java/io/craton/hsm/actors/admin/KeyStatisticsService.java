@@ -2,10 +2,7 @@ package io.craton.hsm.actors.admin;
 
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.KeyStatistics;
@@ -13,24 +10,15 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
- * Reads the key statistics of tokens. Methods block until their deadline, and return FUNCTION_NOT_SUPPORTED if the
- * cluster level is too low. Thread-safe.
+ * Reads the key statistics of tokens. Methods block until their deadline. Thread-safe.
  */
 public final class KeyStatisticsService {
     private final TokenAdminService tokens;
-    private final Supplier<ClusterLevel> level;
 
-    KeyStatisticsService(TokenAdminService tokens, Supplier<ClusterLevel> level) {
+    KeyStatisticsService(TokenAdminService tokens) {
         this.tokens = tokens;
-        this.level = level;
-    }
-
-    /** Whether the cluster level allows statistics. */
-    public boolean areRecorded() {
-        return Feature.KEY_STATISTICS.isIn(level.get());
     }
 
     /**
@@ -41,7 +29,7 @@ public final class KeyStatisticsService {
     public Outcome<Map<ObjectHandle, KeyStatistics>> of(
             SlotId slot, List<ObjectHandle> keys, boolean withHistory, long deadlineNanos) {
         Map<ObjectHandle, KeyStatistics> found = new HashMap<>();
-        Outcome<Map<ObjectHandle, KeyStatistics>> outcome = supported().map(_ -> found);
+        Outcome<Map<ObjectHandle, KeyStatistics>> outcome = Outcome.done(found);
         int step = TokenMessage.ReadStatistics.maxKeys(withHistory);
         for (int from = 0; from < keys.size() && outcome.isDone(); from += step) {
             List<ObjectHandle> some = List.copyOf(keys.subList(from, Math.min(keys.size(), from + step)));
@@ -61,16 +49,11 @@ public final class KeyStatisticsService {
     /** At most {@code limit} keys and all users of a token, with their uses since the start of a day in UTC. */
     public Outcome<TokenUsage> busiest(SlotId slot, LocalDate firstDay, int limit, long deadlineNanos) {
         int day = Math.toIntExact(firstDay.toEpochDay());
-        return supported()
-                .flatMap(_ -> tokens.ask(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.ReadBusiest(day, limit, replyTo),
-                        TokenReply.Busiest.class))
+                        TokenReply.Busiest.class)
                 .map(TokenReply.Busiest::usage);
-    }
-
-    private Outcome<Outcome.Unit> supported() {
-        return areRecorded() ? Outcome.OK : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
     }
 }

@@ -5,8 +5,6 @@ import io.craton.hsm.actors.wire.ClusterMessage;
 import io.craton.hsm.actors.wire.WireLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.Printable;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,15 +38,10 @@ public final class QuestionActor implements NodeQuestions {
 
     private final NodeSystem system;
     private final Supplier<List<NodeAnswer>> lastKnown;
-    private final String name;
-    private final Supplier<ClusterLevel> level;
 
-    private QuestionActor(
-            NodeSystem system, String name, Supplier<List<NodeAnswer>> lastKnown, Supplier<ClusterLevel> level) {
+    private QuestionActor(NodeSystem system, Supplier<List<NodeAnswer>> lastKnown) {
         this.system = system;
-        this.name = name;
         this.lastKnown = lastKnown;
-        this.level = level;
     }
 
     /**
@@ -59,23 +52,13 @@ public final class QuestionActor implements NodeQuestions {
     public static NodeQuestions start(
             NodeSystem system,
             Supplier<List<NodeAnswer>> lastKnown,
-            Supplier<ClusterLevel> level,
             Function<Octets, CompletableFuture<Octets>> answers) {
-        spawn(system, ACTOR_NAME, answers);
-        return new QuestionActor(system, ACTOR_NAME, lastKnown, level);
+        spawn(system, answers);
+        return new QuestionActor(system, lastKnown);
     }
 
-    /**
-     * Starts a further actor, for the checks before the cluster level is raised. The caller may ask only nodes whose
-     * build is known to support {@code NODE_QUESTIONS}.
-     */
-    public static NodeQuestions startForUpgrade(NodeSystem system, String name, Octets answer) {
-        spawn(system, name, _ -> CompletableFuture.completedFuture(answer));
-        return new QuestionActor(system, name, List::of, () -> new ClusterLevel(Feature.NODE_QUESTIONS.level()));
-    }
-
-    private static void spawn(NodeSystem system, String name, Function<Octets, CompletableFuture<Octets>> answers) {
-        var _ = system.spawn(name, Behaviors.receiveMessage((Question question) -> {
+    private static void spawn(NodeSystem system, Function<Octets, CompletableFuture<Octets>> answers) {
+        var _ = system.spawn(ACTOR_NAME, Behaviors.receiveMessage((Question question) -> {
             var _ = CompletableFuture.completedFuture(question.content())
                     .thenCompose(it -> it.isEmpty() ? CompletableFuture.completedFuture(it) : answers.apply(it))
                     .thenApply(QuestionActor::bounded)
@@ -107,10 +90,6 @@ public final class QuestionActor implements NodeQuestions {
 
     @Override
     public CompletableFuture<Octets> ask(String node, Octets question, Duration timeout) {
-        if (!Feature.NODE_QUESTIONS.isIn(level.get())) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException(level.get().advice()));
-        }
         boolean isSilent =
                 lastKnown.get().stream().anyMatch(it -> it.node().equals(node) && it instanceof NodeAnswer.Silent);
         return send(node, Octets.EMPTY, isSilent ? SILENT_PROBE_TIMEOUT : PROBE_TIMEOUT)
@@ -121,8 +100,8 @@ public final class QuestionActor implements NodeQuestions {
     private CompletableFuture<Octets> send(String node, Octets content, Duration timeout) {
         ActorRef<Question> actor = system.settings()
                 .addressOf(node)
-                .map(address ->
-                        ActorRefResolver.get(system.system()).<Question>resolveActorRef(address + "/user/" + name))
+                .map(address -> ActorRefResolver.get(system.system())
+                        .<Question>resolveActorRef(address + "/user/" + ACTOR_NAME))
                 .orElseGet(() -> system.system().deadLetters());
         return AskPattern.<Question, Answer>ask(
                         actor,

@@ -5,11 +5,8 @@ import io.craton.hsm.actors.edge.NewPinSealer;
 import io.craton.hsm.actors.edge.TokenClient;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
-import io.craton.hsm.core.codec.PersistedIds;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
@@ -28,13 +25,11 @@ final class TokenAdminService implements TokenManager {
     private final TokenClient tokens;
     private final int slots;
     private final NewPinSealer newPins;
-    private final Supplier<ClusterLevel> level;
 
-    TokenAdminService(TokenClient tokens, int slots, NewPinSealer newPins, Supplier<ClusterLevel> level) {
+    TokenAdminService(TokenClient tokens, int slots, NewPinSealer newPins) {
         this.newPins = newPins;
         this.tokens = tokens;
         this.slots = slots;
-        this.level = level;
     }
 
     TokenSlots slots(long deadlineNanos) {
@@ -58,22 +53,17 @@ final class TokenAdminService implements TokenManager {
     }
 
     @Override
-    public boolean isAvailable() {
-        return Feature.TOKEN_MANAGEMENT.isIn(level.get());
-    }
-
-    @Override
     public Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos) {
-        return ifAvailable(() -> ask(slot, deadlineNanos, TokenMessage.InspectToken::new, TokenReply.Inspected.class)
+        return ask(slot, deadlineNanos, TokenMessage.InspectToken::new, TokenReply.Inspected.class)
                 .map(TokenReply.Inspected::token)
                 .map(it -> new TokenDetails(
-                        withMinimum(it.description()), it.keys(), it.userPin(), it.soPin(), it.limits())));
+                        withMinimum(it.description()), it.keys(), it.userPin(), it.soPin(), it.limits()));
     }
 
     @Override
     public Outcome<Outcome.Unit> create(SlotId slot, NewToken token, RequestId by, long deadlineNanos) {
         Cause cause = new Cause(by, by.sequence());
-        return ifAvailable(() -> newPins.seal(slot, token.soPin())
+        return newPins.seal(slot, token.soPin())
                 .flatMap(soPin -> newPins.seal(slot, token.userPin())
                         .flatMap(userPin -> ask(
                                 slot,
@@ -87,16 +77,12 @@ final class TokenAdminService implements TokenManager {
                                         userPin,
                                         replyTo),
                                 TokenReply.Answer.class)))
-                .map(_ -> Outcome.Unit.UNIT));
+                .map(_ -> Outcome.Unit.UNIT);
     }
 
     @Override
     public Outcome<Outcome.Unit> configure(SlotId slot, TokenCommand.ConfigureToken settings, long deadlineNanos) {
-        return ifAvailable(() -> change(slot, deadlineNanos, settings));
-    }
-
-    private <R> Outcome<R> ifAvailable(Supplier<Outcome<R>> next) {
-        return isAvailable() ? next.get() : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
+        return change(slot, deadlineNanos, settings);
     }
 
     Outcome<TokenReply.Applications> applications(
@@ -114,21 +100,11 @@ final class TokenAdminService implements TokenManager {
                 .map(_ -> Outcome.Unit.UNIT);
     }
 
-    /** Runs a recovery command, which nodes of an older build do not understand. */
-    Outcome<Outcome.Unit> recover(SlotId slot, long deadlineNanos, TokenCommand command) {
-        return Feature.TOKEN_RECOVERY.isIn(level.get())
-                ? change(slot, deadlineNanos, command)
-                : Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
-    }
-
     /** A token scans a limited number of objects per reply, so this repeats until the page is full or the list ends. */
     Outcome<Page<ObjectSummary>> objects(
             ApplicationId application, SessionHandle session, ObjectQuery query, long deadlineNanos) {
         if (!session.isWellFormed() || session.slot().value() >= slots) {
             return Outcome.refused(Fault.SESSION_HANDLE_INVALID);
-        }
-        if (!PersistedIds.mayExist(query.wanted(), level.get())) {
-            return Outcome.done(new Page<>(List.of(), true));
         }
         List<ObjectSummary> found = new ArrayList<>();
         ObjectHandle after = query.after();

@@ -5,7 +5,7 @@ import io.craton.hsm.core.limit.LimitWarnings;
 import java.util.List;
 
 /**
- * A {@link TokenDescription} with the facts that older nodes do not report.
+ * A {@link TokenDescription} with the number of keys, the state of the PINs and warnings about limits.
  *
  * @param keys the secret and private keys among the token's objects
  */

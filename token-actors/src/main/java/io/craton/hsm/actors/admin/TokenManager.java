@@ -6,12 +6,9 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenCommand;
 
 /**
- * The part of {@link AdminService} that creates, inspects and configures tokens. Its methods block in the same way,
- * and return FUNCTION_NOT_SUPPORTED unless it {@link #isAvailable}. Thread-safe.
+ * The part of {@link AdminService} that creates, inspects and configures tokens. Its methods block in the same way. Thread-safe.
  */
 public interface TokenManager {
-    /** Whether the cluster's feature level supports these operations. */
-    boolean isAvailable();
 
     Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos);
 

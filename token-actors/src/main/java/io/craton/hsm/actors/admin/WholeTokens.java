@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Reads and writes whole tokens, for token backups. The caller checks the feature level and the slot. Thread-safe; every
+ * Reads and writes whole tokens, for token backups. The caller checks the slot. Thread-safe; every
  * method blocks.
  */
 public final class WholeTokens {

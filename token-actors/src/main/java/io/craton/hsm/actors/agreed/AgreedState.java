@@ -72,7 +72,7 @@ public final class AgreedState<S, E> {
 
     /**
      * Like {@link #read}, but the state is only transferred if it has changed. Otherwise the instance that this node
-     * already knows is returned. Leaders below {@code Feature.APPLICATION_REGISTRY} do not answer.
+     * already knows is returned.
      */
     public S refresh(Duration timeout) throws UnavailableException {
         Versioned<S> base = latestKnown;

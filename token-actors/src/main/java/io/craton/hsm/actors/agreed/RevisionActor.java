@@ -17,7 +17,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Lets a node find out which nodes have put a revision of an agreed state into effect. Every node runs one actor of the
- * same name. Needs {@code Feature.APPLICATION_REGISTRY}. Thread-safe.
+ * same name. Thread-safe.
  */
 public final class RevisionActor {
     /** Asks for a reply as soon as this revision or a later one is in effect on the receiver. */

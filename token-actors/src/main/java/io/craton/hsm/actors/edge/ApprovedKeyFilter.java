@@ -1,11 +1,8 @@
 package io.craton.hsm.actors.edge;
 
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import java.util.function.Supplier;
 
 /**
  * Decides which keys this node may use in its mode. Approved mode uses no secret or private key that another mode could
@@ -13,14 +10,11 @@ import java.util.function.Supplier;
  * CKA_VENDOR_FIPS_APPROVED set. Public keys are not restricted. Standard mode uses every key.
  *
  * @param approvedMode whether this node is in approved mode, which never changes while it runs
- * @param level the cluster level; below {@link Feature#KEYS_OF_APPROVED_MODE}, older nodes import keys without the
- *     attribute
  */
-record ApprovedKeyFilter(boolean approvedMode, Supplier<ClusterLevel> level) {
+record ApprovedKeyFilter(boolean approvedMode) {
     boolean has(Attributes key) {
         return !approvedMode
                 || key.flag(AttributeType.VENDOR_FIPS_APPROVED)
-                || key.objectClass().filter(ObjectClass::holdsKeyMaterial).isEmpty()
-                || !Feature.KEYS_OF_APPROVED_MODE.isIn(level.get());
+                || key.objectClass().filter(ObjectClass::holdsKeyMaterial).isEmpty();
     }
 }

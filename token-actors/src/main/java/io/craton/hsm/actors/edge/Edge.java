@@ -9,7 +9,6 @@ import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.usage.CountingHsm;
 import io.craton.hsm.actors.usage.KeyUseCollector;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
@@ -25,7 +24,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -106,7 +104,6 @@ public final class Edge implements AutoCloseable {
             int slots,
             MinorityPolicy minority,
             ClusterTime time,
-            Supplier<ClusterLevel> level,
             BooleanSupplier isOperational) {
         Sealer transit = clusterKey.sealer(Purpose.LEASE);
         Sealer kept = clusterKey.sealer(Purpose.OBJECT);
@@ -114,8 +111,8 @@ public final class Edge implements AutoCloseable {
         List<EdgeToken> tokens = IntStream.range(0, slots)
                 .mapToObj(slot -> new EdgeToken(new SlotId(slot), transit, memory))
                 .toList();
-        Residencies residencies = new Residencies(
-                client, tokens, kept, new ReceiptKeys(crypto, kept, level), consensus.self(), incarnation);
+        Residencies residencies =
+                new Residencies(client, tokens, kept, new ReceiptKeys(crypto, kept), consensus.self(), incarnation);
         SessionRegistry registry = new SessionRegistry(consensus, client, tokens, residencies);
         LeaseKeeper leases = new LeaseKeeper(client, residencies, tokens, consensus.self(), incarnation);
         UsageBudget limits = new UsageBudget(client, incarnation, timer(system));
@@ -129,9 +126,8 @@ public final class Edge implements AutoCloseable {
                 transit,
                 slots,
                 system::keyPolicy,
-                system.settings().minPinBytes(),
-                level);
-        SessionParking parking = new SessionParking(client, residencies, level);
+                system.settings().minPinBytes());
+        SessionParking parking = new SessionParking(client, residencies);
         ReplicaObjects replica = new ReplicaObjects(consensus, minority, kept);
         Cancellable sweeper = Adapter.toClassic(system.system())
                 .scheduler()
@@ -144,15 +140,15 @@ public final class Edge implements AutoCloseable {
                 sessions,
                 replica,
                 builtIn,
-                new ApprovedKeyFilter(crypto.isInApprovedMode(), level),
-                new TokenSearch(client, consensus.self(), level),
-                new KeyStateGate(client, tokens, time, level, consensus.self()),
+                new ApprovedKeyFilter(crypto.isInApprovedMode()),
+                new TokenSearch(client, consensus.self()),
+                new KeyStateGate(client, tokens, time, consensus.self()),
                 consensus.self());
         OperationMeter meter = new OperationMeter();
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, transit);
-        DataPlane data = new DataPlane(
-                registry, access, crypto, dispatcher, meter, loans, new EncryptionBudget(client, level), limits);
-        ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept, level);
+        DataPlane data =
+                new DataPlane(registry, access, crypto, dispatcher, meter, loans, new EncryptionBudget(client), limits);
+        ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept);
         ObjectFactory factory = new ObjectFactory(registry, sessions, access, crypto, dispatcher, placement);
         KeyTransport transport = new KeyTransport(access, data, factory, crypto, system::keyPolicy);
         HsmService service = new EdgeService(
@@ -174,7 +170,7 @@ public final class Edge implements AutoCloseable {
                 slots,
                 isOperational);
         KeyUseCollector keyUses =
-                new KeyUseCollector(incarnation, client::report, timer(system), level, InstantSource.system());
+                new KeyUseCollector(incarnation, client::report, timer(system), InstantSource.system());
         return new Edge(
                 client,
                 residencies,
@@ -188,7 +184,7 @@ public final class Edge implements AutoCloseable {
                 meter,
                 keyUses,
                 new RotationService(
-                        client, new SuccessorFactory(factory, placement, crypto, dispatcher, transit), slots, level),
+                        client, new SuccessorFactory(factory, placement, crypto, dispatcher, transit), slots),
                 new ResealingService(consensus, client, registry, clusterKey));
     }
 

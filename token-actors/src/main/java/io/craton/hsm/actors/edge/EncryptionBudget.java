@@ -6,8 +6,6 @@ import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
@@ -20,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /**
  * Enforces the limit on AES-GCM encryptions per key (SP 800-38D, section 8.3) across all nodes. The token hands out
@@ -54,13 +51,11 @@ final class EncryptionBudget {
     }
 
     private final TokenClient tokens;
-    private final Supplier<ClusterLevel> level;
     private final Allowances allowances = new Allowances();
     private final Map<SlotId, SharedAllowance> shared = new ConcurrentHashMap<>();
 
-    EncryptionBudget(TokenClient tokens, Supplier<ClusterLevel> level) {
+    EncryptionBudget(TokenClient tokens) {
         this.tokens = tokens;
-        this.level = level;
     }
 
     /**
@@ -68,8 +63,7 @@ final class EncryptionBudget {
      */
     Outcome<Outcome.Unit> spend(Call call, SlotId slot, EdgeObject key, Operation operation, Mechanism mechanism) {
         if (!EncryptionLedger.isCounted(operation, mechanism)
-                || key.attributes().keyType().filter(KeyType.AES::equals).isEmpty()
-                || !Feature.ENCRYPTION_BUDGET.isIn(level.get())) {
+                || key.attributes().keyType().filter(KeyType.AES::equals).isEmpty()) {
             return Outcome.OK;
         }
         if (mayShare(key) && takeShared(new CountedKey(slot, key.fingerprint()))) {
@@ -79,10 +73,8 @@ final class EncryptionBudget {
         return allowance.take() ? Outcome.OK : await(call, allowance);
     }
 
-    private boolean mayShare(EdgeObject key) {
-        return !key.hasAllowance()
-                && !key.attributes().flag(AttributeType.TOKEN)
-                && Feature.SHARED_ENCRYPTION_BLOCKS.isIn(level.get());
+    private static boolean mayShare(EdgeObject key) {
+        return !key.hasAllowance() && !key.attributes().flag(AttributeType.TOKEN);
     }
 
     /** Returns false if the key's own allowance decides. */

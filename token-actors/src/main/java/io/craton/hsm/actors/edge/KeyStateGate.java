@@ -7,12 +7,9 @@ import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
-import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -27,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Decides whether the state of a key allows a use. The recorded state arrives with the leased object, so a change of
@@ -46,16 +42,13 @@ final class KeyStateGate {
     private final TokenClient tokens;
     private final List<EdgeToken> leases;
     private final ClusterTime time;
-    private final Supplier<ClusterLevel> level;
     private final String self;
 
     /** @param leases by slot */
-    KeyStateGate(
-            TokenClient tokens, List<EdgeToken> leases, ClusterTime time, Supplier<ClusterLevel> level, String self) {
+    KeyStateGate(TokenClient tokens, List<EdgeToken> leases, ClusterTime time, String self) {
         this.tokens = tokens;
         this.leases = leases;
         this.time = time;
-        this.level = level;
         this.self = self;
     }
 
@@ -123,7 +116,7 @@ final class KeyStateGate {
 
     /** Lets the token record that the value of a key is about to be put into another object, for its statements. */
     Outcome<Outcome.Unit> announceCopy(Call call, SlotId slot, ObjectHandle handle, Attributes key) {
-        if (handle.isSessionObject() || !holdsKeyMaterial(key) || !linksCopies(call)) {
+        if (handle.isSessionObject() || !holdsKeyMaterial(key)) {
             return Outcome.OK;
         }
         TokenReply reply =
@@ -139,40 +132,28 @@ final class KeyStateGate {
      * The attributes to store for a copy. A copy of a session key inherits the originals of that key. If there are none,
      * a token copy gets an empty list of them, which still shows that it is a copy.
      */
-    Outcome<Attributes> copied(Call call, ObjectHandle source, Attributes copy) {
+    Outcome<Attributes> copied(ObjectHandle source, Attributes copy) {
         if (source.isSessionObject()
                 && copy.flag(AttributeType.TOKEN)
                 && holdsKeyMaterial(copy)
-                && !copy.has(AttributeType.VENDOR_COPY_OF)
-                && linksCopies(call)) {
+                && !copy.has(AttributeType.VENDOR_COPY_OF)) {
             return Outcome.done(copy.toBuilder()
                     .put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY)
                     .build());
         }
         boolean isTokenKey = !source.isSessionObject()
                 && copy.objectClass().filter(ObjectClass::isKey).isPresent();
-        // A leader can be ahead of this node's level, and its overlay must not be stored.
-        return isTokenKey && (linksCopies(call) || copy.has(AttributeType.VENDOR_KEY_STATE))
-                ? KeyCopies.linked(copy, source)
-                : Outcome.done(copy);
+        return isTokenKey ? KeyCopies.linked(copy, source) : Outcome.done(copy);
     }
 
     private Outcome<KeyValidity> validity(Call call, SlotId slot, EdgeObject key) {
-        Outcome<KeyValidity> all = Outcome.done(
-                !KeyDates.areEnforced(level.get())
-                        ? new KeyValidity(key.validity().recorded(), Long.MIN_VALUE, Long.MAX_VALUE)
-                        : key.validity());
+        Outcome<KeyValidity> all = Outcome.done(key.validity());
         for (ObjectHandle original : key.originals()) {
             all = all.flatMap(known -> original(call, slot, original).map(it -> known.and(it.validity())));
         }
         return all.flatMap(known -> !known.dependsOnTime() || await(call, time::isAgreed)
                 ? Outcome.done(known)
                 : Outcome.refused(Fault.NO_MAJORITY));
-    }
-
-    /** A new node learns the level within a second. If it does not, the cluster has none yet. */
-    private boolean linksCopies(Call call) {
-        return await(call, () -> !level.get().equals(ClusterLevel.NONE)) && Feature.KEY_STATES.isIn(level.get());
     }
 
     private static boolean await(Call call, BooleanSupplier isKnown) {

@@ -241,7 +241,7 @@ final class ObjectFactory {
                         .flatMap(_ -> ObjectRules.copied(resolved.object().attributes(), changes))
                         .flatMap(attributes ->
                                 access.states().mayBecome(call, session.slot(), resolved.object(), attributes))
-                        .flatMap(attributes -> access.states().copied(call, source, attributes))
+                        .flatMap(attributes -> access.states().copied(source, attributes))
                         .flatMap(attributes -> sessions.mayBecome(
                                         call, session, resolved.object().attributes(), attributes)
                                 .flatMap(_ -> checked(call, session, attributes)))
@@ -260,17 +260,14 @@ final class ObjectFactory {
     }
 
     /**
-     * Marks a key as created or imported in approved mode, which {@link ApprovedKeyFilter} requires. The mark is
-     * omitted until the cluster is upgraded, because older nodes cannot read it.
+     * Marks a key as created or imported in approved mode, which {@link ApprovedKeyFilter} requires.
      */
     private Attributes marked(Attributes key) {
         if (!crypto.isInApprovedMode()
                 || key.objectClass().filter(ObjectClass::isKey).isEmpty()) {
             return key;
         }
-        Attributes approved =
-                key.toBuilder().put(AttributeType.VENDOR_FIPS_APPROVED, true).build();
-        return sessions.mayExist(approved) ? approved : key;
+        return key.toBuilder().put(AttributeType.VENDOR_FIPS_APPROVED, true).build();
     }
 
     /** Marks a derived or unwrapped key only if all its source keys are marked. */

@@ -57,9 +57,6 @@ final class ObjectFinder {
             if (BuiltInObjects.matchesClass(wanted)) {
                 return Outcome.done(builtIn.find(wanted, after, limit));
             }
-            if (!sessions.mayExist(wanted)) {
-                return Outcome.done(new FoundObjects(List.of(), true));
-            }
             boolean inToken = !after.isSessionObject() && !place.equals(Optional.of(AttributeValue.of(false)));
             boolean inSessions = !place.equals(Optional.of(AttributeValue.of(true)));
             Outcome<List<ObjectHandle>> ofToken =

@@ -7,8 +7,6 @@ import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -27,7 +25,6 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Seals new objects and passes them to their token or session, which creates them once per request. Thread-safe. */
 final class ObjectPlacement {
@@ -36,20 +33,13 @@ final class ObjectPlacement {
     private final ObjectUids uids;
     private final Sealer transit;
     private final Sealer kept;
-    private final Supplier<ClusterLevel> level;
 
     /**
      * @param transit seals objects sent to a token actor
      * @param kept seals session objects, which are stored as they are
      */
     ObjectPlacement(
-            SessionRegistry registry,
-            SessionService sessions,
-            CryptoModule crypto,
-            Sealer transit,
-            Sealer kept,
-            Supplier<ClusterLevel> level) {
-        this.level = level;
+            SessionRegistry registry, SessionService sessions, CryptoModule crypto, Sealer transit, Sealer kept) {
         this.registry = registry;
         this.sessions = sessions;
         this.uids = new ObjectUids(crypto);
@@ -101,30 +91,23 @@ final class ObjectPlacement {
     }
 
     private TokenCommand creation(Call call, SessionHandle session, List<NewObject> objects) {
-        TokenCommand.CreateObjects creation = new TokenCommand.CreateObjects(sessions.cause(call), session, objects);
-        return Feature.KEY_STATISTICS.isIn(level.get())
-                ? new TokenCommand.CreateObjectsAs(
-                        creation, new UserAndTime(KeyUser.of(call.names().caller()), System.currentTimeMillis()))
-                : creation;
+        UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), System.currentTimeMillis());
+        return new TokenCommand.CreateObjects(sessions.cause(call), session, objects, by);
     }
 
     /**
-     * The objects that an earlier attempt of this request created, or empty if there was none. If the cluster level is
-     * too low, only sessions can be asked, and a token detects the retry when the objects are stored.
+     * The objects that an earlier attempt of this request created, or empty if there was none.
      *
      * @param count how many objects the request creates there
      */
     Outcome<List<ObjectHandle>> madeBefore(Call call, SessionHandle session, boolean onToken, int count) {
-        if (onToken && !sessions.recordsRequests()) {
-            return Outcome.done(List.of());
-        }
         Outcome<Result> result = onToken
                 ? sessions.ask(call, session.slot(), new TokenCommand.FindResult(sessions.cause(call)))
                 : registry.execute(call, session, new SessionCommand.FindResult(sessions.request(call)));
         return result.flatMap(it -> it.equals(Result.NOTHING) ? Outcome.done(List.of()) : handles(it, count));
     }
 
-    /** Any other result belongs to a different request, from before the cluster recorded request contents. */
+    /** Any other result belongs to a different request without a content digest. */
     private static Outcome<List<ObjectHandle>> handles(Result result, int count) {
         return result instanceof Result.Objects(List<ObjectHandle> handles) && handles.size() == count
                 ? Outcome.done(handles)

@@ -264,9 +264,6 @@ final class ObjectService {
      */
     private Outcome<Outcome.Unit> changeOnToken(
             Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
-        if (!sessions.mayExist(changes)) {
-            return Outcome.refused(Fault.ATTRIBUTE_TYPE_INVALID);
-        }
         Outcome<Result> result = sessions.ask(
                 call,
                 session.slot(),

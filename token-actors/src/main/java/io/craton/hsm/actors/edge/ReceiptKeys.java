@@ -3,8 +3,6 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.token.SealContext;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.SessionEventCodec;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.session.SessionBuffer.VersionedEvent;
@@ -13,7 +11,6 @@ import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Creates the keys that seal receipts. Each session has its own, which is deleted with the session's journal. After
@@ -22,18 +19,11 @@ import java.util.function.Supplier;
 final class ReceiptKeys {
     private final CryptoModule crypto;
     private final Sealer kept;
-    private final Supplier<ClusterLevel> level;
 
     /** @param kept seals the keys for storage */
-    ReceiptKeys(CryptoModule crypto, Sealer kept, Supplier<ClusterLevel> level) {
+    ReceiptKeys(CryptoModule crypto, Sealer kept) {
         this.crypto = crypto;
         this.kept = kept;
-        this.level = level;
-    }
-
-    /** Whether every node can restore receipts. */
-    boolean areAllowed() {
-        return Feature.SESSION_RECEIPTS.isIn(level.get());
     }
 
     /** A new key in its stored form. */

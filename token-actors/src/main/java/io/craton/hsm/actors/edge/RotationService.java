@@ -7,8 +7,6 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.rules.Successor;
@@ -19,18 +17,16 @@ import io.craton.hsm.core.usage.KeyUser;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Rotates the keys of tokens and lists them for the inventory. The caller checks permissions and logins. Methods block
- * until their deadline, and fail with FUNCTION_NOT_SUPPORTED unless the service {@link #isAvailable}. Thread-safe.
+ * until their deadline. Thread-safe.
  */
 public final class RotationService {
     private final TokenClient tokens;
     private final SuccessorFactory successors;
     private final int slots;
-    private final Supplier<ClusterLevel> level;
 
     /** The answer of a token. */
     public sealed interface Reply<T> {
@@ -51,16 +47,10 @@ public final class RotationService {
         }
     }
 
-    RotationService(TokenClient tokens, SuccessorFactory successors, int slots, Supplier<ClusterLevel> level) {
+    RotationService(TokenClient tokens, SuccessorFactory successors, int slots) {
         this.tokens = tokens;
         this.successors = successors;
         this.slots = slots;
-        this.level = level;
-    }
-
-    /** Whether the cluster level allows rotation. */
-    public boolean isAvailable() {
-        return Feature.KEY_ROTATION.isIn(level.get());
     }
 
     public int slots() {
@@ -147,8 +137,8 @@ public final class RotationService {
 
     private <R> Reply<R> ask(
             SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
-        if (!isAvailable() || slot.value() >= slots) {
-            return new Reply.Failed<>(isAvailable() ? Fault.SLOT_ID_INVALID : Fault.FUNCTION_NOT_SUPPORTED);
+        if (slot.value() >= slots) {
+            return new Reply.Failed<>(Fault.SLOT_ID_INVALID);
         }
         return switch (tokens.ask(slot, deadlineNanos, message)) {
             case TokenReply.Refusal(Fault fault) -> new Reply.Failed<>(fault);

@@ -145,9 +145,8 @@ final class SessionChanges implements SessionListener {
      * @param isLeased whether this node is known to be in contact with the cluster
      */
     CompletableFuture<Outcome<Result>> execute(SessionCommand command, Call call, boolean isLeased) {
-        Optional<Supplier<Octets>> newKey = call.receipts().isAccepted() && isLeased && keys.areAllowed()
-                ? Optional.of(() -> keys.generate(handle))
-                : Optional.empty();
+        Optional<Supplier<Octets>> newKey =
+                call.receipts().isAccepted() && isLeased ? Optional.of(() -> keys.generate(handle)) : Optional.empty();
         SessionBuffer.Caller caller = new SessionBuffer.Caller(call.moves(), call.oldestUnanswered(), newKey);
         return whenReady(() -> {
             SessionBuffer.Answer answer = buffer.execute(command, caller, charge::tryResize);

@@ -3,8 +3,6 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.Call;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.residency.Residency;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
@@ -14,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Parks sessions that applications close, so that they can reuse them without a commit, and closes those that expire.
@@ -23,7 +20,6 @@ import java.util.function.Supplier;
 final class SessionParking implements AutoCloseable {
     private final TokenClient tokens;
     private final Residencies residencies;
-    private final Supplier<ClusterLevel> level;
 
     /** Guarded by this, like the fields below. */
     private final ParkedSessions parked = new ParkedSessions();
@@ -33,16 +29,15 @@ final class SessionParking implements AutoCloseable {
 
     private boolean closed;
 
-    SessionParking(TokenClient tokens, Residencies residencies, Supplier<ClusterLevel> level) {
+    SessionParking(TokenClient tokens, Residencies residencies) {
         this.tokens = tokens;
         this.residencies = residencies;
-        this.level = level;
     }
 
     /** Returns whether the session is now parked. If not, nothing has changed. */
     boolean park(Call call, SessionHandle handle) {
         Optional<Residency> residency = residencies.of(call.application());
-        if (residency.isEmpty() || !Feature.PARKED_SESSIONS.isIn(level.get()) || !isReusable(call, handle)) {
+        if (residency.isEmpty() || !isReusable(call, handle)) {
             return false;
         }
         synchronized (this) {

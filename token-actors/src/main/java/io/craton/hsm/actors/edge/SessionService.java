@@ -10,11 +10,8 @@ import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.codec.PersistedIds;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -45,12 +42,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends this node's token, PIN, session and login requests to the tokens' leaders. Thread-safe. */
 final class SessionService {
-    private static final Logger LOG = LoggerFactory.getLogger(SessionService.class);
 
     private final TokenClient tokens;
     private final SessionRegistry registry;
@@ -59,7 +53,6 @@ final class SessionService {
     private final int slots;
     private final Supplier<KeyPolicy> keyPolicy;
     private final NewPinSealer newPins;
-    private final Supplier<ClusterLevel> level;
 
     SessionService(
             TokenClient tokens,
@@ -67,8 +60,7 @@ final class SessionService {
             Sealer transit,
             int slots,
             Supplier<KeyPolicy> keyPolicy,
-            int minPinBytes,
-            Supplier<ClusterLevel> level) {
+            int minPinBytes) {
         this.tokens = tokens;
         this.registry = registry;
         this.residencies = registry.residencies();
@@ -76,7 +68,6 @@ final class SessionService {
         this.slots = slots;
         this.keyPolicy = keyPolicy;
         this.newPins = new NewPinSealer(transit, minPinBytes);
-        this.level = level;
     }
 
     /**
@@ -101,7 +92,11 @@ final class SessionService {
     /** The views of all tokens that are not specific to an application. */
     Outcome<List<TokenView>> views(long deadlineNanos) {
         TokenSlots used = tokens.slots(deadlineNanos);
-        return views(used, used.found().stream(), deadlineNanos, TokenMessage.View::new);
+        return views(
+                used,
+                used.found().stream(),
+                deadlineNanos,
+                replyTo -> new TokenMessage.View(Optional.empty(), replyTo));
     }
 
     private Outcome<List<TokenView>> views(
@@ -132,11 +127,8 @@ final class SessionService {
                 : Outcome.refused(Fault.SLOT_ID_INVALID);
     }
 
-    /** Nodes of an older build do not support per-application views. */
-    private Function<ActorRef<TokenReply>, TokenMessage> question(Call call) {
-        return Feature.PIN_TRIES_BY_OWNER.isIn(level.get())
-                ? replyTo -> new TokenMessage.ViewAs(call.application(), replyTo)
-                : TokenMessage.View::new;
+    private static Function<ActorRef<TokenReply>, TokenMessage> question(Call call) {
+        return replyTo -> new TokenMessage.View(Optional.of(call.application()), replyTo);
     }
 
     private Outcome<TokenView> view(TokenReply reply) {
@@ -279,13 +271,9 @@ final class SessionService {
     }
 
     /**
-     * The context-specific login for a CKA_ALWAYS_AUTHENTICATE key. No such key exists while the cluster level is too
-     * low.
+     * The context-specific login for a CKA_ALWAYS_AUTHENTICATE key.
      */
     Outcome<Outcome.Unit> loginForUse(Call call, SessionHandle session, ObjectHandle key, long use, Secret pin) {
-        if (!Feature.LOGIN_FOR_USE.isIn(level.get())) {
-            return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
-        }
         return withGivenPin(
                 call,
                 session,
@@ -322,29 +310,16 @@ final class SessionService {
 
     /** The application has ended, and its sessions with it. */
     void ended(ApplicationId application) {
-        if (Feature.ENDED_APPLICATIONS.isIn(level.get())) {
-            residencies.ended(application);
-        } else {
-            gone(application);
-        }
+        residencies.ended(application);
     }
 
     Cause cause(Call call) {
-        return new Cause(call.request(), call.oldestUnanswered(), recordedContent(call));
+        return new Cause(call.request(), call.oldestUnanswered(), call.content());
     }
 
     /** The request as a session records it. */
     SessionRequest request(Call call) {
-        return new SessionRequest(call.sequence(), recordedContent(call));
-    }
-
-    private Optional<Octets> recordedContent(Call call) {
-        return recordsRequests() ? call.content() : Optional.empty();
-    }
-
-    /** Whether the cluster level allows recording request contents. */
-    boolean recordsRequests() {
-        return Feature.RECORDED_REQUESTS.isIn(level.get());
+        return new SessionRequest(call.sequence(), call.content());
     }
 
     Outcome<Result> ask(Call call, SlotId slot, TokenCommand command) {
@@ -412,33 +387,14 @@ final class SessionService {
      * set), and that every node can read the result.
      */
     Outcome<Outcome.Unit> mayBecome(Call call, SessionHandle handle, Attributes before, Attributes after) {
-        return readableByAll(after)
-                .flatMap(_ -> entrusted(call, handle, before, after))
-                .flatMap(_ -> call.rules()
-                        .enforce(KeyDates.checkChange(before, after).filter(_ -> KeyDates.areEnforced(level.get()))))
+        return entrusted(call, handle, before, after)
+                .flatMap(_ -> call.rules().enforce(KeyDates.checkChange(before, after)))
                 .flatMap(_ -> call.rules().enforce(keyPolicy.get().checkChange(before, after)));
     }
 
     /** Checks that the application may create this object. */
     Outcome<Outcome.Unit> mayMake(Call call, SessionHandle handle, Attributes object) {
-        return readableByAll(object).flatMap(_ -> entrusted(call, handle, Attributes.NONE, object));
-    }
-
-    /** Nodes of an older build may be in the cluster until its level is raised. */
-    private Outcome<Outcome.Unit> readableByAll(Attributes object) {
-        if (mayExist(object)) {
-            return Outcome.OK;
-        }
-        LOG.info(
-                "refused an object that needs level {}; the cluster has {} until it is upgraded",
-                PersistedIds.levelOf(object),
-                level.get().level());
-        return Outcome.refused(Fault.FUNCTION_NOT_SUPPORTED);
-    }
-
-    /** See {@link PersistedIds#mayExist}. */
-    boolean mayExist(Attributes object) {
-        return PersistedIds.mayExist(object, level.get());
+        return entrusted(call, handle, Attributes.NONE, object);
     }
 
     private Outcome<Outcome.Unit> entrusted(Call call, SessionHandle handle, Attributes before, Attributes after) {

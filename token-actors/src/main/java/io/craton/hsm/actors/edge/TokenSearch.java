@@ -9,8 +9,6 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.LeaseTerms;
@@ -22,19 +20,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Searches token objects, in this node's {@link SearchCache} if possible and otherwise at the leader. Thread-safe. */
 final class TokenSearch {
     private final TokenClient tokens;
     private final String self;
-    private final Supplier<ClusterLevel> level;
 
-    TokenSearch(TokenClient tokens, String self, Supplier<ClusterLevel> level) {
+    TokenSearch(TokenClient tokens, String self) {
         this.tokens = tokens;
         this.self = self;
-        this.level = level;
     }
 
     /** At most {@code limit} matching handles after {@code after}, in ascending order. */
@@ -45,10 +40,6 @@ final class TokenSearch {
     /** Like {@link #find}, without the objects that the caller's grants hide. Always asks the leader. */
     Outcome<List<ObjectHandle>> findGranted(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        if (!Feature.APPLICATION_GRANTS.isIn(level.get())) {
-            // Only a node that has not learned the level yet gets here: grants on single keys need it too.
-            return Outcome.refused(Fault.DEVICE_ERROR);
-        }
         SlotId slot = session.handle().slot();
         List<String> grants = call.access().policy().grants().stream()
                 .filter(grant -> grant.covers(slot))
@@ -88,7 +79,7 @@ final class TokenSearch {
     }
 
     private TokenReply page(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        if (after.equals(FoundObjects.START) && Feature.CACHED_SEARCHES.isIn(level.get())) {
+        if (after.equals(FoundObjects.START)) {
             return new FirstPage(session, wanted, limit).read(call.deadlineNanos());
         }
         return tokens.ask(

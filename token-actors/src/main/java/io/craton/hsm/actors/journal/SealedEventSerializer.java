@@ -7,7 +7,6 @@ import io.craton.hsm.core.codec.SessionStateCodec;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.codec.TokenStateParts;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.TokenEvent;
@@ -112,7 +111,7 @@ public final class SealedEventSerializer extends SerializerWithStringManifest im
 
     @Override
     public List<Supplier<byte[]>> toParts(Object value, UUID snapshot) {
-        if (!(value instanceof TokenState state) || !setup().allows(Feature.SNAPSHOTS_IN_PARTS)) {
+        if (!(value instanceof TokenState state)) {
             return List.of();
         }
         List<Supplier<byte[]>> parts = TokenStateParts.encode(state);

@@ -5,31 +5,24 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.craton.hsm.actors.token.Resealer;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.setup.Setup;
 
 /**
- * Gives an actor system the key that seals its persisted data, the cluster level that determines which formats it may
- * write, and the types that it persists besides tokens and sessions.
+ * Gives an actor system the key that seals its persisted data, and the types that it persists besides tokens and sessions.
  */
 public final class SealingSetup extends Setup {
     private final ClusterKey clusterKey;
     private final Sealer sealer;
-    private final Supplier<ClusterLevel> level;
     private final List<PersistedType<?>> more;
 
-    /** @param level supplies the current cluster level */
-    public SealingSetup(ClusterKey clusterKey, Supplier<ClusterLevel> level, PersistedType<?>... more) {
+    public SealingSetup(ClusterKey clusterKey, PersistedType<?>... more) {
         this.clusterKey = clusterKey;
         this.sealer = clusterKey.sealer(Purpose.JOURNAL);
-        this.level = level;
         this.more = List.of(more);
     }
 
@@ -55,9 +48,5 @@ public final class SealingSetup extends Setup {
     /** Whether the cluster key is being replaced, and the session has something that is not under the active key. */
     boolean needsResealing(SessionState session) {
         return clusterKey.ids().size() > 1 && new Resealer(clusterKey).count(session) > 0;
-    }
-
-    boolean allows(Feature feature) {
-        return feature.isIn(level.get());
     }
 }

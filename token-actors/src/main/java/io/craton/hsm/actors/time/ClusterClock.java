@@ -3,8 +3,6 @@ package io.craton.hsm.actors.time;
 import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.wire.ClusterMessage;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.time.ClockVote;
 import io.craton.hsm.core.time.ClusterTime;
 import java.time.Duration;
@@ -17,7 +15,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -28,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the {@link ClusterTime}: asks the voters for their clocks, lets {@link ClockVote} decide, and carries the result
- * on the monotonic clock. With a single voter, and below {@link Feature#KEY_STATES}, it is this node's clock.
+ * on the monotonic clock. With a single voter, it is this node's clock.
  * Thread-safe.
  */
 public final class ClusterClock implements ClusterTime, AutoCloseable {
@@ -61,23 +58,20 @@ public final class ClusterClock implements ClusterTime, AutoCloseable {
 
     private final NodeSystem system;
     private final Consensus consensus;
-    private final Supplier<ClusterLevel> level;
     private final InstantSource own;
     private final Map<Address, ActorRef<Ask>> others = new ConcurrentHashMap<>();
     private volatile Setting setting = new Setting(Source.UNDECIDED, 0);
     private volatile boolean isClosed;
 
-    private ClusterClock(NodeSystem system, Consensus consensus, Supplier<ClusterLevel> level, InstantSource own) {
+    private ClusterClock(NodeSystem system, Consensus consensus, InstantSource own) {
         this.system = system;
         this.consensus = consensus;
-        this.level = level;
         this.own = own;
     }
 
     /** @param own this node's clock */
-    public static ClusterClock start(
-            NodeSystem system, Consensus consensus, Supplier<ClusterLevel> level, InstantSource own) {
-        ClusterClock clock = new ClusterClock(system, consensus, level, own);
+    public static ClusterClock start(NodeSystem system, Consensus consensus, InstantSource own) {
+        ClusterClock clock = new ClusterClock(system, consensus, own);
         var _ = system.spawn(ACTOR_NAME, Behaviors.receiveMessage((Ask ask) -> {
             ask.replyTo().tell(clock.reading());
             return Behaviors.same();
@@ -99,7 +93,7 @@ public final class ClusterClock implements ClusterTime, AutoCloseable {
 
     @Override
     public boolean isAgreed() {
-        return setting.source() != Source.UNDECIDED || !Feature.KEY_STATES.isIn(level.get());
+        return setting.source() != Source.UNDECIDED;
     }
 
     private Reading reading() {
@@ -134,9 +128,6 @@ public final class ClusterClock implements ClusterTime, AutoCloseable {
                 .toList();
         if (voters.equals(List.of(consensus.self()))) {
             setting = new Setting(Source.OWN_CLOCK, 0);
-            return CompletableFuture.completedFuture(null);
-        }
-        if (!Feature.KEY_STATES.isIn(level.get())) {
             return CompletableFuture.completedFuture(null);
         }
         List<CompletableFuture<Optional<Reading>>> answers =

@@ -102,7 +102,6 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.KeyStatesChanged _,
                     TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
-                    TokenEvent.ObjectsAttributed _,
                     TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> List.of();

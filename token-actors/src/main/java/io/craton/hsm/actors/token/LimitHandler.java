@@ -192,12 +192,12 @@ final class LimitHandler {
                 .map(event -> switch (event) {
                     case TokenEvent.ObjectsCreated it ->
                         new TokenEvent.ObjectsCreated(
-                                it.cause(), it.objects().stream().map(moved).toList());
+                                it.cause(), it.objects().stream().map(moved).toList(), it.by());
                     case TokenEvent.ObjectChanged it ->
                         new TokenEvent.ObjectChanged(it.cause(), moved.apply(it.object()));
                     case TokenEvent.KeyRotated it ->
                         new TokenEvent.KeyRotated(
-                                it.objects().stream().map(moved).toList(), it.versions());
+                                it.objects().stream().map(moved).toList(), it.versions(), it.creator());
                     case TokenEvent other -> other;
                 })
                 .toList();

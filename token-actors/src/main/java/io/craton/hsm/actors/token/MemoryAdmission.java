@@ -118,8 +118,6 @@ final class MemoryAdmission {
             written(event).forEach(object -> changed.add(object.handle()));
             if (event instanceof TokenEvent.ObjectDestroyed it) {
                 changed.add(it.object());
-            } else if (event instanceof TokenEvent.ObjectsAttributed it) {
-                changed.addAll(it.objects());
             } else if (dropsAllObjects(event)) {
                 changed.addAll(before.objects().keySet());
             }
@@ -154,7 +152,6 @@ final class MemoryAdmission {
     static boolean overloads(TokenMessage message, int waiting) {
         long bytes = switch (message) {
             case TokenMessage.Change(TokenCommand.CreateObjects it, var _) -> bytesOf(it);
-            case TokenMessage.Change(TokenCommand.CreateObjectsAs it, var _) -> bytesOf(it.creation());
             case TokenMessage.ChangeAttributes it -> Footprint.bytesOf(it.changes());
             case TokenMessage other -> 0;
         };

@@ -68,7 +68,8 @@ final class ObjectVault implements AutoCloseable {
         return new TokenCommand.CreateObjects(
                 arrived.cause(),
                 arrived.session(),
-                arrived.objects().stream().map(object -> reseal(object, state)).toList());
+                arrived.objects().stream().map(object -> reseal(object, state)).toList(),
+                arrived.by());
     }
 
     NewObject reseal(NewObject arrived, TokenState state) {
@@ -176,7 +177,6 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.EncryptionsReserved _,
                         TokenEvent.KeyStatesChanged _,
                         TokenEvent.LimitsChanged _,
-                        TokenEvent.ObjectsAttributed _,
                         TokenEvent.Duplicated _,
                         TokenEvent.UsesReported _,
                         TokenEvent.SealedAgain _ -> {

@@ -25,10 +25,9 @@ final class PinBackOff {
         lastFailureNanos.put(new Attempter(role, owner), nowNanos);
     }
 
-    /** @param perOwner whether failures are counted per owner or only in total */
-    Duration of(Role role, OwnerId owner, PinRecord pin, boolean perOwner, long nowNanos) {
+    Duration of(Role role, OwnerId owner, PinRecord pin, long nowNanos) {
         Long last = lastFailureNanos.get(new Attempter(role, owner));
-        int failures = perOwner ? pin.triesOf(owner) : pin.tries();
+        int failures = pin.triesOf(owner);
         // A locked PIN is refused without being checked.
         if (last == null || failures == 0 || pin.isLockedFor(owner)) {
             return Duration.ZERO;

@@ -53,9 +53,6 @@ final class PinService implements AutoCloseable {
         /** Whether this node can check PINs. If not, it is about to transfer its leadership. */
         boolean isOperational();
 
-        /** Whether failed attempts are also counted per application owner. */
-        boolean countsOwners();
-
         /** The current {@link System#nanoTime}. */
         long nanoTime();
 
@@ -287,7 +284,7 @@ final class PinService implements AutoCloseable {
             host.later(wait, _ -> check(check));
             return;
         }
-        TokenCommand count = new TokenCommand.CountPinTry(check.cause(), check.use(), host.countsOwners());
+        TokenCommand count = new TokenCommand.CountPinTry(check.cause(), check.use());
         host.change(count, (now, decided) -> {
             if (decided.decision() instanceof Decision.Accepted<TokenEvent>(var _, Result.TryCounted())) {
                 verify(now, check, turn);
@@ -345,7 +342,7 @@ final class PinService implements AutoCloseable {
     private Duration backOff(TokenState state, Check check) {
         return state.identity()
                 .flatMap(identity -> identity.pin(check.role()))
-                .map(pin -> backOff.of(check.role(), owner(check.cause()), pin, host.countsOwners(), host.nanoTime()))
+                .map(pin -> backOff.of(check.role(), owner(check.cause()), pin, host.nanoTime()))
                 .orElse(Duration.ZERO);
     }
 

@@ -54,8 +54,7 @@ final class ReadHandler {
 
     void answer(TokenState state, TokenMessage.Question question) {
         switch (question) {
-            case TokenMessage.View it -> whileLeading(now -> it.replyTo().tell(reader.view(now)));
-            case TokenMessage.ViewAs it -> whileLeading(now -> it.replyTo().tell(reader.view(now, it.application())));
+            case TokenMessage.View it -> whileLeading(now -> it.replyTo().tell(reader.view(now, it.application())));
             case TokenMessage.FindObjects it ->
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),

@@ -49,7 +49,6 @@ final class RevokedAccess {
                     TokenCommand.ReserveEncryptions _,
                     TokenCommand.FindResult _,
                     TokenCommand.ReportUses _,
-                    TokenCommand.CreateObjectsAs _,
                     TokenCommand.CreateObjects _ -> false;
         };
     }
@@ -100,7 +99,6 @@ final class RevokedAccess {
                     TokenEvent.ApplicationAttached _,
                     TokenEvent.ObjectsCreated _,
                     TokenEvent.EncryptionsReserved _,
-                    TokenEvent.ObjectsAttributed _,
                     TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> {

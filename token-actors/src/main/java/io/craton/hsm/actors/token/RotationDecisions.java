@@ -286,10 +286,9 @@ final class RotationDecisions {
         if (objects.stream().mapToInt(object -> object.attributes().length()).sum() > MAX_ATTRIBUTE_BYTES) {
             return Verdict.refused(RotationRefusal.TOO_LARGE);
         }
-        List<TokenEvent> events = new ArrayList<>(List.of(new TokenEvent.KeyRotated(objects, step.versions())));
-        if (!created.isEmpty()) {
-            events.add(new TokenEvent.ObjectsAttributed(List.copyOf(created.keySet()), new UserAndTime(by, now)));
-        }
+        Optional<UserAndTime> creator = created.isEmpty() ? Optional.empty() : Optional.of(new UserAndTime(by, now));
+        List<TokenEvent> events =
+                new ArrayList<>(List.of(new TokenEvent.KeyRotated(objects, step.versions(), creator)));
         replaced.ifPresent(events::add);
         return accepted(events);
     }
@@ -322,7 +321,7 @@ final class RotationDecisions {
     }
 
     private static TokenEvent linked(KeyVersion version) {
-        return new TokenEvent.KeyRotated(List.of(), List.of(version));
+        return new TokenEvent.KeyRotated(List.of(), List.of(version), Optional.empty());
     }
 
     private static Verdict accepted(List<TokenEvent> events) {

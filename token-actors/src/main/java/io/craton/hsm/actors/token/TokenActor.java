@@ -6,7 +6,6 @@ import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -140,7 +139,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 environment.pinIterations(),
                 vault,
                 new PinHost());
-        this.reader = new TokenReader(term, vault, revocations, environment.keyPolicy(), environment.level());
+        this.reader = new TokenReader(term, vault, revocations, environment.keyPolicy());
         this.reads = new ReadHandler(
                 context,
                 environment.consensus(),
@@ -447,12 +446,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     private TokenCommand sealedForStorage(TokenCommand command, TokenState state) {
-        return switch (command) {
-            case TokenCommand.CreateObjects it -> vault.reseal(it, state);
-            case TokenCommand.CreateObjectsAs it ->
-                new TokenCommand.CreateObjectsAs(vault.reseal(it.creation(), state), it.by());
-            case TokenCommand other -> other;
-        };
+        return command instanceof TokenCommand.CreateObjects it ? vault.reseal(it, state) : command;
     }
 
     /**
@@ -515,11 +509,6 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         @Override
         public boolean isOperational() {
             return environment.isOperational().getAsBoolean();
-        }
-
-        @Override
-        public boolean countsOwners() {
-            return Feature.PIN_TRIES_BY_OWNER.isIn(environment.level().get());
         }
 
         @Override

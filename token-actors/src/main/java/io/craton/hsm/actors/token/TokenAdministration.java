@@ -139,7 +139,7 @@ final class TokenAdministration {
                                         owner,
                                         pin.triesOf(owner),
                                         pin.triesLeftTo(owner),
-                                        backOff.of(role, owner, pin, true, now).toMillis()))
+                                        backOff.of(role, owner, pin, now).toMillis()))
                                 .toList()))
                 .orElseGet(() -> new PinStatus(TokenLimits.MAX_PIN_TRIES, List.of()));
     }

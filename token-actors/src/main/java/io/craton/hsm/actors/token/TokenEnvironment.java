@@ -4,7 +4,6 @@ import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.EdgeMessage;
 import io.craton.hsm.actors.memory.NodeMemory;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
@@ -22,7 +21,6 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param edges finds a node's edge actor by node name
  * @param keyPolicy supplies the effective key policy
  * @param pinIterations PBKDF2 iterations for newly set PINs
- * @param level supplies the current cluster level
  * @param isOperational see {@link io.craton.hsm.actors.HsmService#isOperational}
  */
 public record TokenEnvironment(
@@ -39,5 +37,4 @@ public record TokenEnvironment(
         Supplier<KeyPolicy> keyPolicy,
         int pinIterations,
         ClusterTime time,
-        Supplier<ClusterLevel> level,
         BooleanSupplier isOperational) {}

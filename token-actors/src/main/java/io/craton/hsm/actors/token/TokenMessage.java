@@ -72,7 +72,7 @@ public sealed interface TokenMessage extends ClusterMessage {
             implements Asked {}
 
     /**
-     * One step of the restore of a token backup, which requires level 5.
+     * One step of the restore of a token backup.
      *
      * @param event an encoded {@link io.craton.hsm.core.token.TokenEvent.Restoring}, with objects that are sealed for storage
      * @param following see {@link io.craton.hsm.core.token.TokenRestore#decide}
@@ -82,13 +82,11 @@ public sealed interface TokenMessage extends ClusterMessage {
     /** A read-only request. */
     sealed interface Question extends Asked {}
 
-    record View(ActorRef<TokenReply> replyTo) implements Question {}
-
     /**
-     * Like {@link View}, with the PIN status for this application, whose owner may have used up its attempts while
-     * others have not.
+     * @param application the PIN status is the one for this application, whose owner may have used up its attempts while
+     *     others have not; empty for the status of all owners together
      */
-    record ViewAs(ApplicationId application, ActorRef<TokenReply> replyTo) implements Question {}
+    record View(Optional<ApplicationId> application, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** Requests at most {@code limit} matching handles, starting after {@code after}. */
     record FindObjects(
@@ -184,7 +182,6 @@ public sealed interface TokenMessage extends ClusterMessage {
      */
     record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo) implements Asked {}
 
-    /** Requires level 5, like the other messages about rotation. */
     record ChangeRotation(RotationCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
 
     /** A question about the versions of keys, or for the inventory. */
@@ -213,24 +210,23 @@ public sealed interface TokenMessage extends ClusterMessage {
      */
     record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Asked {}
 
-    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#change}. Requires level 5. */
+    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#change}. */
     record ChangeKeyState(ObjectHandle key, StateChange change, long liftsMillis, ActorRef<TokenReply> replyTo)
             implements Asked {}
 
-    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#repeat}. Requires level 5. */
+    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#repeat}. */
     record RepeatKeyState(ObjectHandle key, StateChange change, ActorRef<TokenReply> replyTo) implements Asked {}
 
-    /** Requires level 5. */
     record ReadKeyState(ObjectHandle key, ActorRef<TokenReply> replyTo) implements Question {}
 
-    /** Requests a lease and the recorded state of a key, which need not exist any more. Requires level 5. */
+    /** Requests a lease and the recorded state of a key, which need not exist any more. */
     record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
             implements Question {}
 
     /** Refused with USER_NOT_LOGGED_IN if the token will never need this login secret again. */
     record NeedsLoginSecret(Octets digest, ActorRef<TokenReply> replyTo) implements Asked {}
 
-    /** A request about the usage limits of a key, which requires level 5. */
+    /** A request about the usage limits of a key. */
     sealed interface AboutLimits extends Asked {}
 
     /** Answered with {@link TokenReply.UsesReserved}. After any other reply, the request must be repeated. */
@@ -280,7 +276,7 @@ public sealed interface TokenMessage extends ClusterMessage {
             implements Administrative {}
 
     /**
-     * Requests the statistics of objects, which requires level 5.
+     * Requests the statistics of objects.
      *
      * @param withHistory false to leave out the daily counts and recent users
      */
@@ -293,7 +289,7 @@ public sealed interface TokenMessage extends ClusterMessage {
     }
 
     /**
-     * Requests the most used keys and the most active users, which requires level 5.
+     * Requests the most used keys and the most active users.
      *
      * @param firstDay in UTC, counted from the epoch
      */

@@ -9,7 +9,6 @@ import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.access.RelatedObjects;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -54,27 +53,18 @@ final class TokenReader {
     private final ObjectVault vault;
     private final Revocations revocations;
     private final Supplier<KeyPolicy> keyPolicy;
-    private final Supplier<ClusterLevel> level;
 
-    TokenReader(
-            long term,
-            ObjectVault vault,
-            Revocations revocations,
-            Supplier<KeyPolicy> keyPolicy,
-            Supplier<ClusterLevel> level) {
-        this.level = level;
+    TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyPolicy> keyPolicy) {
         this.term = term;
         this.vault = vault;
         this.revocations = revocations;
         this.keyPolicy = keyPolicy;
     }
 
-    TokenReply view(TokenState state) {
-        return new TokenReply.Viewed(viewOf(state));
-    }
-
-    TokenReply view(TokenState state, ApplicationId application) {
-        return new TokenReply.Viewed(viewOf(state, pin -> pin.triesLeftTo(application.owner())));
+    TokenReply view(TokenState state, Optional<ApplicationId> application) {
+        return new TokenReply.Viewed(application
+                .map(it -> viewOf(state, pin -> pin.triesLeftTo(it.owner())))
+                .orElseGet(() -> viewOf(state)));
     }
 
     TokenView viewOf(TokenState state) {
@@ -322,9 +312,8 @@ final class TokenReader {
         Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
                 .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
                         .or(() -> keyPolicy.get().checkChange(current, next))
-                        .or(() -> KeyDates.checkChange(current, next)
-                                .or(() -> validity.checkChange(current, next, nowMillis))
-                                .filter(_ -> KeyDates.areEnforced(level.get())))
+                        .or(() -> KeyDates.checkChange(current, next))
+                        .or(() -> validity.checkChange(current, next, nowMillis))
                         .map(rule -> Outcome.<Attributes>refused(rule.fault()))
                         .orElseGet(() -> Outcome.done(next)));
         return switch (changed) {

@@ -1,8 +1,6 @@
 package io.craton.hsm.actors.usage;
 
 import io.craton.hsm.actors.CallNames;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.KeyUser;
@@ -23,7 +21,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
 /**
  * Counts this node's key uses and reports them to the leaders of their tokens. A timer runs only after a use. Each token
@@ -56,7 +53,6 @@ public final class KeyUseCollector implements AutoCloseable {
     private final String reporter;
     private final Sender sender;
     private final BiConsumer<Duration, Runnable> timer;
-    private final Supplier<ClusterLevel> level;
     private final AtomicBoolean isTimerSet = new AtomicBoolean();
     private final LongAdder dropped = new LongAdder();
 
@@ -71,17 +67,11 @@ public final class KeyUseCollector implements AutoCloseable {
      * @param reporter identifies this run of the node
      * @param timer runs a task once, after a delay
      */
-    public KeyUseCollector(
-            String reporter,
-            Sender sender,
-            BiConsumer<Duration, Runnable> timer,
-            Supplier<ClusterLevel> level,
-            InstantSource clock) {
+    public KeyUseCollector(String reporter, Sender sender, BiConsumer<Duration, Runnable> timer, InstantSource clock) {
         this.meter = new KeyUseMeter(clock);
         this.reporter = reporter;
         this.sender = sender;
         this.timer = timer;
-        this.level = level;
     }
 
     void count(SlotId slot, ObjectHandle key, CallNames names) {
@@ -121,12 +111,9 @@ public final class KeyUseCollector implements AutoCloseable {
     }
 
     private void collect() {
-        boolean isReported = Feature.KEY_STATISTICS.isIn(level.get());
         for (KeyUseMeter.Taken taken : meter.take()) {
             series.add(taken);
-            if (isReported) {
-                enqueue(taken);
-            }
+            enqueue(taken);
         }
     }
 

@@ -147,7 +147,6 @@ public final class MessageRegistry {
             new Entry(216, TokenMessage.LogInForUse.class),
             new Entry(217, TokenMessage.LendKey.class),
             new Entry(218, TokenMessage.ReserveEncryptions.class),
-            new Entry(219, TokenMessage.ViewAs.class),
             // Commands that other nodes may send directly. The others are created on the token's node.
             new Entry(220, TokenCommand.OpenSession.class),
             new Entry(221, TokenCommand.CloseSession.class),
@@ -182,7 +181,6 @@ public final class MessageRegistry {
             new Entry(257, SearchGrant.class),
             new Entry(260, TokenView.class),
             new Entry(261, TokenView.PinStanding.class),
-            new Entry(270, TokenCommand.CreateObjectsAs.class),
             new Entry(271, TokenCommand.ReportUses.class),
             new Entry(272, TokenMessage.ReadStatistics.class),
             new Entry(273, TokenMessage.ReadBusiest.class),

@@ -16,7 +16,6 @@ import io.craton.hsm.actors.admin.Page;
 import io.craton.hsm.actors.admin.SessionEntry;
 import io.craton.hsm.actors.admin.TokenDescription;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
@@ -72,15 +71,6 @@ class AdministrationTest {
         done(admin.blankToken(slot, serial, operator(), deadline()));
         assertThat(done(admin.token(slot, deadline())).view().initialized()).isFalse();
         done(user.at().ask(user.call(), new HsmRequest.InitToken(slot, user.pin("a new SO PIN"), "anew")));
-    }
-
-    @Test
-    void refusesTokenRecoveryBeforeClusterUpgrade() {
-        cluster.atLevel(
-                Feature.TOKEN_RECOVERY.level() - 1,
-                () -> assertRefused(
-                        admin.unlockPin(cluster.commonSlot(), Role.USER, operator(), deadline()),
-                        Fault.FUNCTION_NOT_SUPPORTED));
     }
 
     @Test

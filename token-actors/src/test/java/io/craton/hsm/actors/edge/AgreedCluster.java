@@ -9,8 +9,6 @@ import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
-import io.craton.hsm.core.feature.BuildLevel;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +37,6 @@ public final class AgreedCluster implements AutoCloseable {
                 new MemoryLog.OnNode(consensus.log(), name),
                 new SealingSetup(
                         ClusterKey.of(new byte[ClusterKey.BYTES]),
-                        () -> new ClusterLevel(BuildLevel.get()),
                         kinds.stream()
                                 .flatMap(kind -> Stream.of(kind.stateType(), kind.eventType()))
                                 .toArray(PersistedType<?>[]::new)),

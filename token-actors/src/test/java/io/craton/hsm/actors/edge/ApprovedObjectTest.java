@@ -15,7 +15,6 @@ import io.craton.hsm.actors.KeyPairHandles;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -30,7 +29,6 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -43,6 +41,8 @@ class ApprovedObjectTest {
     private final FakeCluster cluster = FakeCluster.inApprovedMode();
     private final TestApplication application = new TestApplication(cluster, "n1");
     private final SessionHandle session = application.openLoggedIn(cluster.commonSlot());
+    private final TestApplication outsider = new TestApplication(cluster, "n2");
+    private final SessionHandle outside = outsider.openLoggedIn(cluster.commonSlot());
 
     @AfterAll
     void stop() {
@@ -110,9 +110,13 @@ class ApprovedObjectTest {
 
     /** A key without the approved mark, like those created outside approved mode. */
     private ObjectHandle fromOutside(Attributes.Builder template) {
-        AtomicReference<ObjectHandle> key = new AtomicReference<>();
-        cluster.atLevel(2, () -> key.set(generate(template)));
-        return key.get();
+        Attributes attributes = template.put(AttributeType.TOKEN, true)
+                .put(AttributeType.VALUE_LEN, 32)
+                .build();
+        return done(outsider.at()
+                .ask(
+                        outsider.call(),
+                        new HsmRequest.GenerateKey(outside, Mechanism.AES_KEY_GEN, Template.of(attributes))));
     }
 
     @Test
@@ -152,14 +156,12 @@ class ApprovedObjectTest {
 
     @Test
     void usesPublicKeysOfAnyMode() {
-        AtomicReference<KeyPairHandles> pair = new AtomicReference<>();
-        cluster.atLevel(2, () -> pair.set(application.ecPair(session, false)));
+        KeyPairHandles pair = outsider.ecPair(outside, true);
         byte[] data = new byte[32];
         assertRefused(
-                application.sign(session, Mechanism.ECDSA_SHA256, pair.get().privateKey(), data),
+                application.sign(session, Mechanism.ECDSA_SHA256, pair.privateKey(), data),
                 Fault.KEY_FUNCTION_NOT_PERMITTED);
-        OperationSpec verifying =
-                new OperationSpec(Mechanism.ECDSA_SHA256, None.NONE, pair.get().publicKey());
+        OperationSpec verifying = new OperationSpec(Mechanism.ECDSA_SHA256, None.NONE, pair.publicKey());
         assertRefused(
                 application
                         .at()
@@ -167,15 +169,6 @@ class ApprovedObjectTest {
                                 application.call(),
                                 new HsmRequest.Verify(session, verifying, Input.of(data), new byte[64])),
                 Fault.SIGNATURE_INVALID);
-    }
-
-    /** Nodes of an older build import keys without the mark. */
-    @Test
-    void usesEveryKeyUntilTheClusterIsUpgraded() {
-        ObjectHandle foreign = fromOutside(wrapping());
-        cluster.atLevel(
-                Feature.KEYS_OF_APPROVED_MODE.level() - 1,
-                () -> assertThat(isApproved(unwrapped(foreign))).isFalse());
     }
 
     @Test
@@ -216,14 +209,6 @@ class ApprovedObjectTest {
         assertThat(application.find(
                         session, label.toBuilder().putAll(approved(false)).build()))
                 .containsExactly(foreign);
-    }
-
-    /** Nodes of an older build could not read a key that has the attribute. */
-    @Test
-    void keysMadeDuringAnUpgradeAreNotCalledApproved() {
-        cluster.atLevel(
-                2,
-                () -> assertThat(isApproved(application.aesKey(session, true))).isFalse());
     }
 
     @Test

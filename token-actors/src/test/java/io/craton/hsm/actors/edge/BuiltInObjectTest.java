@@ -27,12 +27,10 @@ class BuiltInObjectTest {
     private static final Attributes MECHANISMS =
             Attributes.builder().put(ObjectClass.MECHANISM).build();
 
-    private final FakeCluster cluster;
     private final TestApplication application;
     private final SessionHandle session;
 
     BuiltInObjectTest(FakeCluster cluster) {
-        this.cluster = cluster;
         this.application = new TestApplication(cluster, "n2");
         this.session = application.open(cluster.commonSlot());
     }
@@ -67,22 +65,15 @@ class BuiltInObjectTest {
         assertThat(application.find(session)).noneMatch(ObjectHandle::isBuiltIn);
     }
 
-    /** A leader of an older build could not read a search for a class that came later. */
     @Test
-    void searchesDuringAnUpgradeTravelOnlyIfEveryNodeCanReadThem() {
+    void aSearchForAnotherClassFindsOnlyWhatWasCreated() {
         Attributes trust = Attributes.builder().put(ObjectClass.TRUST).build();
         Attributes object = trust.toBuilder()
                 .put(AttributeType.PRIVATE, false)
                 .put(AttributeType.ISSUER, Octets.ofHex("3000"))
                 .put(AttributeType.SERIAL_NUMBER, Octets.ofHex("020101"))
                 .build();
-        cluster.atLevel(2, () -> {
-            assertThat(application.find(session, PROFILES)).hasSize(4);
-            assertThat(application.find(session, trust)).isEmpty();
-            assertRefused(
-                    application.at().ask(application.call(), new HsmRequest.CreateObject(session, Template.of(object))),
-                    Fault.FUNCTION_NOT_SUPPORTED);
-        });
+        assertThat(application.find(session, trust)).isEmpty();
         ObjectHandle made = done(
                 application.at().ask(application.call(), new HsmRequest.CreateObject(session, Template.of(object))));
         assertThat(application.find(session, trust)).containsExactly(made);

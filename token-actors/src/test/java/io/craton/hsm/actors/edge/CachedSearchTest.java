@@ -161,20 +161,6 @@ class CachedSearchTest {
     }
 
     @Test
-    void asksTheLeaderEveryTimeBelowLevelFive() {
-        cache(label);
-
-        cluster.atLevel(4, () -> {
-            assertThat(find(label)).isEmpty();
-            cluster.cut("n2");
-            assertThat(reader.at()
-                            .ask(reader.call(Duration.ZERO), search(label))
-                            .isDone())
-                    .isFalse();
-        });
-    }
-
-    @Test
     void addsTheObjectsOfAllSessionsWithoutTheLeader() {
         SessionHandle other = reader.open(slot);
         cache(label);

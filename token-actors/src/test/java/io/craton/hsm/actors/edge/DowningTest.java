@@ -11,7 +11,6 @@ import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.TestCluster;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +67,6 @@ class DowningTest {
                 new MemoryLog.OnNode(consensus.log(), usual.self()),
                 new SealingSetup(
                         ClusterKey.of(new byte[ClusterKey.BYTES]),
-                        () -> ClusterLevel.NONE,
                         DowningLeases.KIND.stateType(),
                         DowningLeases.KIND.eventType()),
                 leases);

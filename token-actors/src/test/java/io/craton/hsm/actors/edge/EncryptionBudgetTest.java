@@ -171,8 +171,6 @@ final class EncryptionBudgetTest {
         }
         done(encrypt(key(20, true), 0));
         assertThat(hasReserved(20)).isTrue();
-        cluster.atLevel(4, () -> done(encrypt(key(21, false), 0)));
-        assertThat(hasReserved(21)).isTrue();
     }
 
     @Test
@@ -203,13 +201,5 @@ final class EncryptionBudgetTest {
         }
 
         assertThat(hasReserved(7)).isTrue();
-    }
-
-    @Test
-    void countsNothingBeforeTheClusterHasAgreedToIt() {
-        useUp(4);
-        ObjectHandle key = key(4, true);
-        cluster.atLevel(2, () -> assertThat(encrypt(key, 0).isDone()).isTrue());
-        assertRefused(encrypt(key, 1), Fault.KEY_EXHAUSTED);
     }
 }

@@ -24,8 +24,6 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
 import io.craton.hsm.actors.token.TokenMessage;
 import io.craton.hsm.actors.token.TokenReply;
-import io.craton.hsm.core.feature.BuildLevel;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.crypto.BackendChoice;
@@ -97,19 +95,18 @@ public final class FakeCluster implements AutoCloseable {
     private final Map<String, NodeMemory> memories = new HashMap<>();
     private final long heapBytes;
     private final AtomicInteger slots = new AtomicInteger();
-    private volatile ClusterLevel level = new ClusterLevel(BuildLevel.get());
     private @Nullable SlotId common;
 
-    private FakeCluster(List<String> names, MechanismPolicy policy, boolean firstCanFail) {
-        this(names, policy, firstCanFail, Runtime.getRuntime().maxMemory());
+    private FakeCluster(List<String> names, MechanismPolicy policy, boolean hasOwnModule) {
+        this(names, policy, hasOwnModule, Runtime.getRuntime().maxMemory());
     }
 
-    private FakeCluster(List<String> names, MechanismPolicy policy, boolean firstCanFail, long heapBytes) {
+    private FakeCluster(List<String> names, MechanismPolicy policy, boolean hasOwnModule, long heapBytes) {
         this.heapBytes = heapBytes;
         consensus = new FakeConsensus(names);
         log = consensus.log();
-        crypto = module(policy);
-        cryptoOfFirst = firstCanFail ? module(policy) : crypto;
+        crypto = module(MechanismPolicy.STANDARD);
+        cryptoOfFirst = hasOwnModule ? module(policy) : crypto;
         try {
             folder = Files.createTempDirectory("craton-fake-cluster");
         } catch (IOException e) {
@@ -126,9 +123,9 @@ public final class FakeCluster implements AutoCloseable {
                         .allMatch(admin -> admin.nodes().stream().allMatch(NodeAnswer.Described.class::isInstance)));
     }
 
-    /** Another cluster, of {@code n1} alone, in approved mode. */
+    /** Another cluster, whose {@code n1} is in approved mode. Its {@code n2} makes keys outside that mode. */
     static FakeCluster inApprovedMode() {
-        return new FakeCluster(List.of("n1"), MechanismPolicy.APPROVED, false);
+        return new FakeCluster(List.of("n1", "n2"), MechanismPolicy.APPROVED, true);
     }
 
     /** Another cluster, of {@code n1} alone, whose slots are all empty. */
@@ -175,7 +172,6 @@ public final class FakeCluster implements AutoCloseable {
                 new MemoryLog.OnNode(log, name),
                 new SealingSetup(
                         clusterKey,
-                        () -> level,
                         TALLY.stateType(),
                         TALLY.eventType(),
                         HeapExchange.KIND.stateType(),
@@ -194,7 +190,6 @@ public final class FakeCluster implements AutoCloseable {
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,
                 name.equals("n3") ? MinorityPolicy.VERIFY_ONLY : MinorityPolicy.REFUSE,
-                () -> level,
                 () -> Instant.now().plus(clockOffsets.getOrDefault(name, Duration.ZERO)));
         AdminService admin = node.startAdmin(system, consensus.viewOf(name), new FakeFacts(name), Clock.systemUTC());
         synchronized (nodes) {
@@ -207,17 +202,6 @@ public final class FakeCluster implements AutoCloseable {
                             system, consensus.viewOf(name), List.of(TALLY, UNBOUND, SIZED, HeapExchange.KIND)));
             systems.put(name, system);
             nodes.put(name, node);
-        }
-    }
-
-    /** The cluster has agreed on this level while {@code action} runs. */
-    public void atLevel(int agreed, Runnable action) {
-        ClusterLevel before = level;
-        level = new ClusterLevel(agreed);
-        try {
-            action.run();
-        } finally {
-            level = before;
         }
     }
 
@@ -319,7 +303,6 @@ public final class FakeCluster implements AutoCloseable {
         new SecureRandom().nextBytes(next);
         ClusterKey.SealedKey sealed = keys.values().iterator().next().seal(next);
         for (ClusterKey key : keys.values()) {
-            key.markBlobs();
             if (!key.add(sealed) || !key.activate(sealed.id())) {
                 throw new IllegalStateException("the nodes of a test have different keys");
             }

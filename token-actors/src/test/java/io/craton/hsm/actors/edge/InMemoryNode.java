@@ -24,8 +24,6 @@ import io.craton.hsm.actors.system.TestCluster;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.BuildLevel;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -89,13 +87,9 @@ public final class InMemoryNode {
                 Optional.of(Path.of(System.getProperty("craton.backends", "../crypto-backend/target/backends")))));
         CheapPinDerivation.installIn(crypto);
         ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
-        ClusterLevel level = new ClusterLevel(BuildLevel.get());
         FakeConsensus consensus = new FakeConsensus(List.of(NAME));
         NodeSystem system = NodeSystem.start(
-                settings(),
-                new MemoryLog.OnNode(consensus.log(), NAME),
-                new SealingSetup(key, () -> level),
-                new LeaseSetup());
+                settings(), new MemoryLog.OnNode(consensus.log(), NAME), new SealingSetup(key), new LeaseSetup());
         consensus.started(NAME, Adapter.toClassic(system.system()));
         HsmNode node = HsmNode.start(
                 system,
@@ -108,7 +102,6 @@ public final class InMemoryNode {
                 CRYPTO_THREADS,
                 PinWrap.MIN_ITERATIONS,
                 MinorityPolicy.REFUSE,
-                () -> level,
                 () -> Instant.now().plus(clockOffset));
         service = new ForwardingHsm(node.service()) {
             @Override

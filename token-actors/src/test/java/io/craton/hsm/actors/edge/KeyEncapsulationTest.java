@@ -37,13 +37,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(FakeCluster.Shared.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KeyEncapsulationTest {
-    private final FakeCluster cluster;
     private final TestApplication application;
     private final SessionHandle session;
     private final KeyPairHandles pair;
 
     KeyEncapsulationTest(FakeCluster cluster) {
-        this.cluster = cluster;
         application = new TestApplication(cluster, "n2");
         session = application.openLoggedIn(cluster.commonSlot());
         pair = pair(Mechanism.ML_KEM_KEY_PAIR_GEN, ParameterSet.ML_KEM_768.number(), Attributes.NONE);
@@ -272,25 +270,6 @@ class KeyEncapsulationTest {
                                 new HsmRequest.DecapsulateKey(
                                         session, use(pair.privateKey()), new byte[12], open(false))),
                 Fault.WRAPPED_KEY_LEN_RANGE);
-    }
-
-    /** A node of an older build could not read the key in the journal. */
-    @Test
-    void refusesNewKeyTypesBeforeClusterUpgrade() {
-        cluster.atLevel(
-                2,
-                () -> assertRefused(
-                        application
-                                .at()
-                                .ask(
-                                        application.call(),
-                                        new HsmRequest.GenerateKeyPair(
-                                                session,
-                                                Mechanism.CRATON_XWING_KEY_PAIR_GEN,
-                                                Template.of(Attributes.NONE),
-                                                Template.of(Attributes.NONE))),
-                        Fault.FUNCTION_NOT_SUPPORTED));
-        pair(ways().getLast(), Attributes.NONE);
     }
 
     @Test

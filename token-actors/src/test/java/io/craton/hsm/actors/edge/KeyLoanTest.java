@@ -16,7 +16,6 @@ import io.craton.hsm.actors.token.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -178,17 +177,6 @@ class KeyLoanTest {
         assertRefused(logIn(key, 1, USER_PIN), Fault.OPERATION_NOT_INITIALIZED);
         assertRefused(logIn(new ObjectHandle(0), 1, USER_PIN), Fault.OPERATION_NOT_INITIALIZED);
         done(sign(key, 0, DATA));
-    }
-
-    /** A node of an older build would use such a key without the PIN, and could not read the login's record. */
-    @Test
-    void refusesAlwaysAuthenticateBeforeClusterUpgrade() {
-        ObjectHandle key = askingPair(true).privateKey();
-        cluster.atLevel(Feature.LOGIN_FOR_USE.level() - 1, () -> {
-            assertRefused(logIn(key, 1, USER_PIN), Fault.OPERATION_NOT_INITIALIZED);
-            assertRefused(generate(Mechanism.EC_KEY_PAIR_GEN, curve(true)), Fault.FUNCTION_NOT_SUPPORTED);
-        });
-        done(logIn(key, 1, USER_PIN));
     }
 
     /** The function has no point at which the PIN could be entered. */

@@ -14,32 +14,23 @@ import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.Input;
 import io.craton.hsm.actors.KeyPairHandles;
 import io.craton.hsm.actors.OperationSpec;
-import io.craton.hsm.actors.admin.ObjectQuery;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.NamedCurve;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.time.ClusterTime;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -98,77 +89,6 @@ class KeyStateGateTest {
         assertRefused(keys.mac(ended), REFUSED);
         assertRefused(keys.mac(future), REFUSED);
         assertRefused(keys.mac(done(keys.copy(ended, false, Attributes.NONE))), REFUSED);
-    }
-
-    @Test
-    void ignoresDatesAndRefusesChangesOfStateUntilTheClusterIsUpgraded() {
-        ObjectHandle ended = keys.macKey(true, with(AttributeType.END_DATE, day(-2)));
-
-        cluster.atLevel(Feature.KEY_STATES.level() - 1, () -> {
-            done(keys.mac(ended));
-            done(keys.set(ended, with(AttributeType.END_DATE, day(3))));
-            ObjectHandle copy = done(keys.copy(ended, true, Attributes.NONE));
-            assertThat(done(keys.ask(new HsmRequest.GetPublicAttributes(keys.session, copy)))
-                            .has(AttributeType.VENDOR_COPY_OF))
-                    .isFalse();
-            assertRefused(keys.change(ended, KeyState.SUSPENDED, 0), Fault.FUNCTION_NOT_SUPPORTED);
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void extendsNoDateWhileANewNodeDoesNotKnowTheLevel(boolean onToken) {
-        ObjectHandle ended = keys.macKey(onToken, with(AttributeType.END_DATE, day(-2)));
-        Attributes unending = with(AttributeType.END_DATE, Octets.EMPTY);
-
-        cluster.atLevel(0, () -> {
-            assertRefused(keys.set(ended, unending), Fault.ATTRIBUTE_READ_ONLY);
-            assertRefused(keys.copy(ended, false, unending), Fault.ATTRIBUTE_READ_ONLY);
-        });
-    }
-
-    @Test
-    @SuppressWarnings("NullAway") // A copy needs no token.
-    void waitsForTheLevelBeforeItCopiesAKey() {
-        ObjectHandle key = keys.macKey(true, Attributes.NONE);
-        AtomicInteger reads = new AtomicInteger();
-        KeyStateGate gate = new KeyStateGate(
-                null,
-                List.of(),
-                ClusterTime.of(InstantSource.system()),
-                () -> reads.incrementAndGet() < 3 ? ClusterLevel.NONE : new ClusterLevel(Feature.KEY_STATES.level()),
-                "n2");
-
-        Attributes copy = done(gate.copied(
-                keys.app.call(),
-                key,
-                Attributes.builder().put(ObjectClass.SECRET_KEY).build()));
-
-        assertThat(KeyCopies.originals(copy)).containsExactly(key);
-    }
-
-    @Test
-    void sendsNoNewAttributeToALeaderThatMayBeOlder() {
-        ObjectHandle key = keys.macKey(true, Attributes.NONE);
-        Attributes version =
-                Attributes.builder().put(AttributeType.VENDOR_KEY_VERSION, 2).build();
-
-        cluster.atLevel(4, () -> assertRefused(keys.set(key, version), Fault.ATTRIBUTE_TYPE_INVALID));
-    }
-
-    @Test
-    void asksNoLeaderThatMayBeOlderForANewTypeOfKey() {
-        ObjectQuery query =
-                new ObjectQuery(Attributes.builder().put(KeyType.HSS).build(), "", new ObjectHandle(0), 1);
-        // The leader would refuse this application.
-        TestApplication stranger = new TestApplication(cluster, "n1");
-        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-
-        cluster.atLevel(
-                4,
-                () -> assertThat(done(cluster.admin("n1").objects(stranger.id(), keys.session, query, deadline))
-                                .entries())
-                        .isEmpty());
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.feature.BuildLevel;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -79,7 +77,7 @@ class NewSessionTest {
                     new Residency.Copy("n1/1", 1, Optional.empty(), true, 0),
                     new EdgeToken(slot, sealer, cluster.memory("n1")),
                     sealer,
-                    new ReceiptKeys(cluster.crypto(), sealer, () -> new ClusterLevel(BuildLevel.get())),
+                    new ReceiptKeys(cluster.crypto(), sealer),
                     Optional.empty(),
                     new EdgeSession.Host() {
                         @Override

@@ -8,13 +8,10 @@ import io.craton.hsm.actors.admin.NodeQuestions;
 import io.craton.hsm.actors.admin.QuestionActor;
 import io.craton.hsm.actors.wire.WireLimits;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,11 +22,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class NodeQuestionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final AtomicReference<ClusterLevel> level =
-            new AtomicReference<>(new ClusterLevel(Feature.NODE_QUESTIONS.level()));
-
-    private NodeQuestions start(FakeCluster cluster, String node) {
-        return QuestionActor.start(cluster.system(node), List::of, level::get, question -> {
+    private static NodeQuestions start(FakeCluster cluster, String node) {
+        return QuestionActor.start(cluster.system(node), List::of, question -> {
             if (question.at(0) == 0) {
                 throw new IllegalStateException("it is busy");
             }
@@ -43,7 +37,7 @@ class NodeQuestionsTest {
     }
 
     @Test
-    void carriesAnswersAndFailuresOnlyAtItsLevel(FakeCluster cluster) {
+    void carriesAnswersAndFailures(FakeCluster cluster) {
         NodeQuestions first = start(cluster, "n1");
         var _ = start(cluster, "n2");
         await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
@@ -54,11 +48,5 @@ class NodeQuestionsTest {
         assertThatThrownBy(() -> first.ask("n9", Octets.ofHex("01"), Duration.ofMillis(100))
                         .join())
                 .hasCauseInstanceOf(TimeoutException.class);
-        level.set(new ClusterLevel(Feature.NODE_QUESTIONS.level() - 1));
-        assertThatThrownBy(() -> ask(first, "n2", "01")).hasMessageContaining("cluster upgrade");
-        level.set(ClusterLevel.NONE);
-        assertThatThrownBy(() -> ask(first, "n2", "01"))
-                .hasMessageContaining("joining")
-                .hasMessageNotContaining("upgrade");
     }
 }

@@ -15,7 +15,6 @@ import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -387,19 +386,6 @@ class ReceiptTest {
 
         assertThat(receipts).isEmpty();
         ask(new HsmRequest.DestroyObject(session, pair.publicKey()));
-    }
-
-    @Test
-    void writesNothingNewBelowTheLevelOfReceipts() {
-        cluster.atLevel(Feature.SESSION_RECEIPTS.level() - 1, () -> {
-            create(false);
-            create(false);
-        });
-
-        assertThat(receipts).isEmpty();
-        assertThat(cluster.consensus().viewOf("n1").history(journal))
-                .hasSize(2)
-                .hasOnlyElementsOfType(SessionEvent.ObjectsCreated.class);
     }
 
     @Test

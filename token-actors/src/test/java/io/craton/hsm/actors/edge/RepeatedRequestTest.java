@@ -10,7 +10,6 @@ import io.craton.hsm.actors.KeyPairHandles;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -42,12 +41,10 @@ class RepeatedRequestTest {
     /** A second or more on any machine. */
     private static final int ITERATIONS = 5_000_000;
 
-    private final FakeCluster cluster;
     private final SlotId slot;
     private final TestApplication application;
 
     RepeatedRequestTest(FakeCluster cluster) {
-        this.cluster = cluster;
         this.slot = cluster.commonSlot();
         this.application = new TestApplication(cluster, "n2");
     }
@@ -177,21 +174,6 @@ class RepeatedRequestTest {
                 application.at().ask(application.as(login, OTHER), new HsmRequest.Logout(session)),
                 Fault.REQUEST_NUMBER_REUSED);
         assertThat(application.view(session).login()).contains(Role.USER);
-        application.close(session);
-    }
-
-    /** Nodes of the previous level could not read a record that includes the request content. */
-    @Test
-    void recordsOnlyNumbersUntilAllNodesCanReadMore() {
-        SessionHandle session = application.openLoggedIn(slot);
-        Call call = application.call(ONE);
-        cluster.atLevel(Feature.RECORDED_REQUESTS.level() - 1, () -> {
-            ObjectHandle key = done(passwordKey(call, session, false));
-            assertThat(done(passwordKey(application.again(call), session, false)))
-                    .isEqualTo(key);
-        });
-        ObjectHandle key = application.aesKey(session, true);
-        done(application.at().ask(application.call(), new HsmRequest.DestroyObject(session, key)));
         application.close(session);
     }
 }

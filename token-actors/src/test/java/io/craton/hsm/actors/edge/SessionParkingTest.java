@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.HsmRequest;
 import io.craton.hsm.actors.OperationSpec;
 import io.craton.hsm.actors.admin.SessionEntry;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
@@ -111,14 +110,6 @@ class SessionParkingTest {
         RequestId operator = new TestApplication(cluster, "n1").call().request();
         done(cluster.admin("n1").evictSession(session, operator, System.nanoTime() + SOON.toNanos()));
         assertThat(resume(application, session)).isFalse();
-    }
-
-    @Test
-    void parksNothingWhileOlderNodesMayLead() {
-        SessionHandle session = reused();
-        cluster.atLevel(
-                Feature.PARKED_SESSIONS.level() - 1,
-                () -> assertThat(park(application, session)).isFalse());
     }
 
     /** Waits until the session's actor has started and the node has a lease. */

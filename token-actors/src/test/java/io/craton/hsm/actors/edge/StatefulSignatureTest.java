@@ -195,12 +195,4 @@ final class StatefulSignatureTest {
         done(application.verify(session, Mechanism.HSS, pair.publicKey(), DATA, signature));
         done(sign(pair()));
     }
-
-    @Test
-    void generatesNoKeyUntilTheClusterIsUpgraded() {
-        cluster.atLevel(
-                4,
-                () -> assertThat(generate("H5/W2", Attributes.builder()).isDone())
-                        .isFalse());
-    }
 }

@@ -261,16 +261,6 @@ final class UsageLimitTest {
     }
 
     @Test
-    void refusesLimitsUntilTheClusterIsUpgraded() {
-        ObjectHandle key = application.hmacKey(session, true);
-        cluster.atLevel(4, () -> {
-            assertThat(generate("sign=1", true).isDone()).isFalse();
-            assertRefused(set(key, limits("sign=1")), Fault.ATTRIBUTE_TYPE_INVALID);
-            assertRefused(change(key, total(1, SAME)), Fault.FUNCTION_NOT_SUPPORTED);
-        });
-    }
-
-    @Test
     void aLoweredLimitEndsTheBlocksOfNodesAndARemovedOneKeepsItsCount() {
         ObjectHandle key = key("sign=100000");
         done(sign(key));

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.SerializerInParts;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
@@ -21,6 +19,8 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.io.IOException;
@@ -50,7 +50,6 @@ class SealedEventSerializerTest {
     private static final TokenEvent INITIALIZED = new TokenEvent.TokenInitialized(
             CAUSE, LABEL, "0123456789abcdef", new WrappedSecret(Octets.wrap(new byte[32]), 600_000, Octets.wrap(UID)));
 
-    private ClusterLevel level = new ClusterLevel(Feature.SNAPSHOTS_IN_PARTS.level());
     private final List<ActorSystem> systems = new ArrayList<>();
     private final SerializerWithStringManifest serializer = serializer((byte) 1);
 
@@ -125,10 +124,7 @@ class SealedEventSerializerTest {
     void refusesTheSnapshotOfASessionUntilItIsResealed() throws IOException {
         try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES])) {
             SerializerWithStringManifest sealing = serializer(key);
-            assertThat(sealing.toBinary(sessionUnder(key)))
-                    .as("blobs that do not name their key")
-                    .isNotEmpty();
-            key.markBlobs();
+
             SessionState before = sessionUnder(key);
             byte[] bytes = new byte[ClusterKey.BYTES];
             Arrays.fill(bytes, (byte) 2);
@@ -174,12 +170,10 @@ class SealedEventSerializerTest {
     }
 
     @Test
-    void writesASnapshotWholeThatIsSmallOrThatAnOlderNodeMayHaveToRead() {
+    void writesASnapshotWholeThatIsSmall() {
         SerializerInParts inParts = (SerializerInParts) serializer;
         assertThat(inParts.toParts(TokenState.blank(new SlotId(3)), new UUID(1, 1)))
                 .isEmpty();
-        level = new ClusterLevel(Feature.SNAPSHOTS_IN_PARTS.level() - 1);
-        assertThat(inParts.toParts(largeToken(), new UUID(1, 1))).isEmpty();
     }
 
     private Object fromParts(List<byte[]> parts, UUID snapshot) {
@@ -198,7 +192,10 @@ class SealedEventSerializerTest {
         for (int i = 1; i <= 64; i++) {
             StoredObject object = new StoredObject(
                     ObjectHandle.ofToken(i), Octets.wrap(UID), false, attributes, Optional.of(Octets.wrap(UID)));
-            token = TokenMachine.evolve(token, new TokenEvent.ObjectsCreated(CAUSE, List.of(object)));
+            token = TokenMachine.evolve(
+                    token,
+                    new TokenEvent.ObjectsCreated(
+                            CAUSE, List.of(object), new UserAndTime(new KeyUser("web", false), 0)));
         }
         return token;
     }
@@ -241,7 +238,7 @@ class SealedEventSerializerTest {
                 "sealing",
                 ActorSystemSetup.create(
                         BootstrapSetup.create(com.typesafe.config.ConfigFactory.defaultReference()),
-                        new SealingSetup(key, () -> level)));
+                        new SealingSetup(key)));
         systems.add(system);
         Serialization serialization = SerializationExtension.get(system);
         return (SerializerWithStringManifest) serialization.findSerializerFor(INITIALIZED);

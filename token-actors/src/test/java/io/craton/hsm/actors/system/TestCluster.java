@@ -7,7 +7,6 @@ import io.craton.hsm.actors.wire.TestMessages.Ping;
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.actors.wire.WireSetup;
 import io.craton.hsm.core.FreePorts;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
@@ -44,7 +43,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public static SealingSetup sealing() {
-        return new SealingSetup(KEY, () -> ClusterLevel.NONE);
+        return new SealingSetup(KEY);
     }
 
     public TestAuthority authority() {

@@ -126,15 +126,6 @@ class PinServiceTest {
         assertLocked();
     }
 
-    @Test
-    void waitsFiveSecondsAtMostIfOnlyAllFailuresTogetherAreCounted() {
-        host.countsOwners = false;
-        for (long millis : List.of(0L, 100L, 200L, 400L, 800L, 1600L, 3200L, 5000L, 5000L, 5000L)) {
-            assertThat(waitOfNextFailure()).isEqualTo(Duration.ofMillis(millis));
-        }
-        assertLocked();
-    }
-
     private Duration waitOfNextFailure() {
         host.waited = Duration.ZERO;
         TestInbox<TokenReply> reply = logIn(next(), "wrong pin");
@@ -465,7 +456,6 @@ class PinServiceTest {
         private final CryptoDispatcher dispatcher = CryptoDispatcher.of(1);
         private final List<ActorRef<TokenReply>> toAskAgain = new ArrayList<>();
         private boolean operational = true;
-        private boolean countsOwners = true;
         private long now;
         private Duration waited = Duration.ZERO;
 
@@ -508,11 +498,6 @@ class PinServiceTest {
         @Override
         public boolean isOperational() {
             return operational;
-        }
-
-        @Override
-        public boolean countsOwners() {
-            return countsOwners;
         }
 
         @Override

@@ -92,11 +92,9 @@ class ResealerTest {
                 ClusterKey onlyNew = ClusterKey.of(key(2))) {
             Resealer seals = new Resealer(key);
             TokenState state = state(key);
-            assertThat(seals.count(state))
-                    .as("blobs that do not name their key")
-                    .isEqualTo(OBJECTS + 1);
+            assertThat(seals.count(state)).isZero();
             replace(key);
-            key.markBlobs();
+            assertThat(seals.count(state)).isEqualTo(OBJECTS + 1);
             int steps = 0;
             for (Decision<TokenEvent> step = seals.next(state, false);
                     Resealer.hasSealed(step);
@@ -123,7 +121,6 @@ class ResealerTest {
     @Test
     void asksForASnapshotOnceThereIsNothingToSeal() throws IOException {
         try (ClusterKey key = ClusterKey.of(key(1))) {
-            key.markBlobs();
             Resealer seals = new Resealer(key);
             TokenState state = state(key);
             assertThat(seals.next(state, false)).isEqualTo(new Decision.Accepted<>(List.of(), Result.NOTHING));
@@ -138,7 +135,6 @@ class ResealerTest {
     void passesOverWhatDoesNotOpenAndWhatIsUnderTheTokensOwnKey() throws IOException {
         try (ClusterKey key = ClusterKey.of(key(1));
                 ClusterKey foreign = ClusterKey.of(key(9))) {
-            key.markBlobs();
             StoredObject strange = publicKey(OBJECTS + 1, foreign.sealer(Purpose.OBJECT));
             Octets ofToken = Octets.wrap(
                     ByteBuffer.allocate(80).put((byte) 1).put((byte) 0x40).array());

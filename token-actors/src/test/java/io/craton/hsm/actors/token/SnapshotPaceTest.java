@@ -36,7 +36,8 @@ final class SnapshotPaceTest {
         Octets content = Octets.wrap(new byte[(int) SnapshotPace.WRITTEN_BYTES / events]);
         TokenEvent large = new TokenEvent.KeyRotated(
                 List.of(new StoredObject(ObjectHandle.ofToken(1), Octets.EMPTY, false, content, Optional.empty())),
-                List.of());
+                List.of(),
+                Optional.empty());
         SnapshotPace pace = new SnapshotPace();
 
         for (int number = 1; number <= 2 * events; number++) {

@@ -67,7 +67,6 @@ import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -142,14 +141,6 @@ class TravellingMessagesTest {
         }
     }
 
-    /** Below level 4 a cause has no content digest. */
-    @Test
-    void writesACauseWithoutContentAsNodesOfALowerLevelReadIt() {
-        byte[] bytes = serializer.toBinary(new TokenMessage.Change(new TokenCommand.CloseAllSessions(CAUSE), replyTo));
-        assertThat(HexFormat.of().formatHex(bytes))
-                .contains("10" + APPLICATION.value().toHex() + "0c00000000000000" + "0b00000000000000");
-    }
-
     @Test
     void carriesRevocations() {
         assertTravels(new EdgeMessage.Revoke(
@@ -168,7 +159,7 @@ class TravellingMessagesTest {
         WrappedSecret wrapped = new WrappedSecret(BLOB, 1, BLOB);
         List<TokenCommand> own = List.of(
                 new TokenCommand.InitializeToken(CAUSE, true, "label", "serial", wrapped),
-                new TokenCommand.CountPinTry(CAUSE, new TokenCommand.PinUse.ForInitialization(), true),
+                new TokenCommand.CountPinTry(CAUSE, new TokenCommand.PinUse.ForInitialization()),
                 new TokenCommand.FailPinTry(CAUSE),
                 new TokenCommand.CreateToken(CAUSE, "", "label", "serial", 0, wrapped, wrapped),
                 new TokenCommand.LogIn(CAUSE, SESSION, Role.USER, BLOB),
@@ -207,9 +198,9 @@ class TravellingMessagesTest {
                 new TokenMessage.SetUserPin(CAUSE, SESSION, BLOB, replyTo),
                 new TokenMessage.ChangePin(CAUSE, SESSION, BLOB, Octets.EMPTY, replyTo),
                 new TokenMessage.ChangeAttributes(CAUSE, SESSION, OBJECT, ATTRIBUTES, replyTo),
-                new TokenMessage.View(replyTo),
+                new TokenMessage.View(Optional.empty(), replyTo),
                 new TokenMessage.ListSlots(replyTo),
-                new TokenMessage.ViewAs(APPLICATION, replyTo),
+                new TokenMessage.View(Optional.of(APPLICATION), replyTo),
                 new TokenMessage.FindObjects(APPLICATION, SESSION, Attributes.NONE, OBJECT, 100, replyTo),
                 new TokenMessage.LeaseSearch(APPLICATION, SESSION, ATTRIBUTES, 100, "n2", true, false, replyTo),
                 new TokenMessage.ConfirmInvalidation("n3", 4, -7),
@@ -400,8 +391,7 @@ class TravellingMessagesTest {
                 new TokenCommand.UnlockPin(Role.SECURITY_OFFICER, CAUSE.request()),
                 new TokenCommand.BlankToken("00ff", CAUSE.request()),
                 new TokenCommand.ConfigureToken("00ff", "label", 12, CAUSE.request()),
-                new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object)),
-                new TokenCommand.CreateObjectsAs(new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object)), BY),
+                new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object), BY),
                 new TokenCommand.ReportUses(
                         new UsageReport("n2/0011", 1, List.of(new UsageReport.Entry(OBJECT, USES)))),
                 new TokenCommand.FindResult(new Cause(CAUSE.request(), 11, Optional.of(BLOB))),

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.CallNames;
 import io.craton.hsm.core.audit.Caller;
 import io.craton.hsm.core.audit.ObjectName;
-import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.UsageReport;
@@ -30,10 +28,9 @@ final class KeyUseCollectorTest {
     private final List<UsageReport> sent = new ArrayList<>();
     private final Deque<CompletableFuture<Void>> unanswered = new ArrayDeque<>();
     private final Deque<Runnable> timers = new ConcurrentLinkedDeque<>();
-    private ClusterLevel level = new ClusterLevel(Feature.KEY_STATISTICS.level());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final KeyUseCollector uses =
-            new KeyUseCollector("n1/00", this::send, (_, task) -> timers.add(task), () -> level, () -> now);
+            new KeyUseCollector("n1/00", this::send, (_, task) -> timers.add(task), () -> now);
 
     @Test
     void runsNoTimerAndSendsNothingWhileNoKeyIsUsed() {
@@ -61,16 +58,6 @@ final class KeyUseCollectorTest {
         unanswered.remove().complete(null);
 
         assertThat(sent).extracting(UsageReport::sequence).containsExactly(1L, 1L, 2L);
-    }
-
-    @Test
-    void sendsNothingBelowItsLevelButStillHasMetrics() {
-        level = new ClusterLevel(Feature.KEY_STATISTICS.level() - 1);
-        use(KEY, "tls");
-
-        assertThat(uses.report()).isDone();
-        assertThat(sent).isEmpty();
-        assertThat(uses.series()).containsExactly(new KeyUseSeries(SLOT, "tls", "web", 1));
     }
 
     @Test

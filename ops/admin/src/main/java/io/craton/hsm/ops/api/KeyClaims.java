@@ -173,34 +173,30 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
     private RouteResult<ObjectNode> limits(ObjectNode about, boolean withCounts) {
         ArrayNode limits = about.putArray("limits");
         KeyLimitService service = access.admin().keyLimits();
-        return !service.isAvailable()
-                ? RouteResult.of(about)
-                : RouteResult.of(service.status(access.slot(), key.object(), access.deadlineNanos()), status -> {
-                    for (Limit limit : status.limits().limits()) {
-                        ObjectNode entry = limits.addObject()
-                                .put("operation", limit.operation().label())
-                                .put("period", limit.isDaily() ? "day" : "total")
-                                .put("max", limit.max());
-                        if (withCounts) {
-                            entry.put("used", status.used(limit))
-                                    .put("reserved", status.reserved(limit))
-                                    .put(
-                                            "blocked",
-                                            status.count(limit.operation()).isBlocked());
-                        }
-                        if (withCounts && limit.isDaily()) {
-                            entry.put("day", LocalDate.ofEpochDay(status.day()).toString());
-                        }
-                    }
-                    if (withCounts && status.limits().oneTimeKeys() > 0) {
-                        // Strings, because many JSON parsers round numbers above 2^53.
-                        about.putObject("oneTimeKeys")
-                                .put("max", Long.toString(status.limits().oneTimeKeys()))
-                                .put("used", Long.toString(status.oneTimeKeysUsed()))
-                                .put("blocked", status.isIndexLost());
-                    }
-                    return about;
-                });
+        return RouteResult.of(service.status(access.slot(), key.object(), access.deadlineNanos()), status -> {
+            for (Limit limit : status.limits().limits()) {
+                ObjectNode entry = limits.addObject()
+                        .put("operation", limit.operation().label())
+                        .put("period", limit.isDaily() ? "day" : "total")
+                        .put("max", limit.max());
+                if (withCounts) {
+                    entry.put("used", status.used(limit))
+                            .put("reserved", status.reserved(limit))
+                            .put("blocked", status.count(limit.operation()).isBlocked());
+                }
+                if (withCounts && limit.isDaily()) {
+                    entry.put("day", LocalDate.ofEpochDay(status.day()).toString());
+                }
+            }
+            if (withCounts && status.limits().oneTimeKeys() > 0) {
+                // Strings, because many JSON parsers round numbers above 2^53.
+                about.putObject("oneTimeKeys")
+                        .put("max", Long.toString(status.limits().oneTimeKeys()))
+                        .put("used", Long.toString(status.oneTimeKeysUsed()))
+                        .put("blocked", status.isIndexLost());
+            }
+            return about;
+        });
     }
 
     private void creation(ObjectNode about, UserAndTime created) {

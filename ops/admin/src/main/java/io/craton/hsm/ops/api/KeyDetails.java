@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param protection sentences on whether the key can leave the token, and on its origin
  * @param publicKey PEM; absent if there is none
  * @param openSshKey the public key as a line of {@code authorized_keys}; absent if OpenSSH does not know its type
- * @param recorded whether the cluster records statistics
  * @param days the last 30 days in UTC, oldest first
  * @param recentUsers the most recent first
  * @param permittedUsers the applications whose grants allow them to use the main object; absent while the
@@ -46,7 +45,6 @@ public record KeyDetails(
         @Nullable String publicKey,
         @Nullable String openSshKey,
         List<CertificateEntry> certificates,
-        boolean recorded,
         List<UsesOfDay> days,
         List<RecentUser> recentUsers,
         @Nullable List<String> permittedUsers,
@@ -60,7 +58,7 @@ public record KeyDetails(
     static RouteResult<KeyDetails> of(
             TokenAccess access, KeyGroup group, KeyEntry.Circumstances now, Optional<List<String>> permitted) {
         ObjectHandle main = group.main().object();
-        RouteResult<Optional<KeyStateView>> state = now.hasStates() && !main.isBuiltIn() && !main.isSessionObject()
+        RouteResult<Optional<KeyStateView>> state = !main.isBuiltIn() && !main.isSessionObject()
                 ? RouteResult.of(
                         access.admin().keyStates().status(access.slot(), main, access.deadlineNanos()),
                         status -> Optional.of(
@@ -83,7 +81,6 @@ public record KeyDetails(
                             .toList();
                     List<RecentUser> users = users(histories);
                     Octets publicKey = KeyGroup.bytes(group.main(), AttributeType.PUBLIC_KEY_INFO);
-                    boolean recorded = access.admin().keyStatistics().areRecorded();
                     return RouteResult.of(new KeyDetails(
                             access.slot().value(),
                             token.view().label(),
@@ -98,11 +95,10 @@ public record KeyDetails(
                             group.all(ObjectClass.CERTIFICATE).stream()
                                     .flatMap(it -> CertificateEntry.of(it, group.main()).stream())
                                     .toList(),
-                            recorded,
                             days(histories, now.today()),
                             users,
                             permitted.orElse(null),
-                            KeyWords.loss(group, key, users, recorded)));
+                            KeyWords.loss(group, key, users)));
                 }));
     }
 

@@ -33,8 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key with the objects that belong to it. Times are in ISO 8601. The statistics are absent for what happened before
- * the cluster recorded them.
+ * A key with the objects that belong to it. Times are in ISO 8601. Statistics that the token does not have are absent.
  *
  * @param key the handle of the main object
  * @param kind {@code key-pair}, or the class of the main object
@@ -73,11 +72,10 @@ public record KeyEntry(
      * What the state of a key depends on.
      *
      * @param time the cluster time
-     * @param hasStates whether the cluster level enforces states and dates
      */
-    record Circumstances(Instant time, boolean hasStates, boolean isApprovedMode) {
+    record Circumstances(Instant time, boolean isApprovedMode) {
         static Circumstances of(AdminService admin, boolean isApprovedMode) {
-            return new Circumstances(admin.time().instant(), admin.keyStates().isAvailable(), isApprovedMode);
+            return new Circumstances(admin.time().instant(), isApprovedMode);
         }
 
         LocalDate today() {
@@ -85,7 +83,7 @@ public record KeyEntry(
         }
 
         KeyState stateOf(Attributes key) {
-            return hasStates ? KeyValidity.of(key).stateAt(time.toEpochMilli()) : KeyState.ACTIVE;
+            return KeyValidity.of(key).stateAt(time.toEpochMilli());
         }
     }
 

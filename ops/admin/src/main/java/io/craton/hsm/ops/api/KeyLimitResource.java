@@ -77,9 +77,6 @@ final class KeyLimitResource {
                 sessions,
                 call,
                 access -> access.object(call.parameter("key")).then(key -> {
-                    if (!access.admin().keyLimits().isAvailable()) {
-                        return RouteResult.upgradeRequired(node);
-                    }
                     if (key.attributes()
                                     .objectClass()
                                     .filter(ObjectClass::isKey)

@@ -53,7 +53,6 @@ final class KeyListing {
     /**
      * @param total the number of matching keys on all pages
      * @param truncated whether the token has more objects than were examined
-     * @param recorded whether the cluster records statistics
      * @param next the cursor of the next page; absent on the last
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -62,7 +61,6 @@ final class KeyListing {
             List<KeyEntry> keys,
             int total,
             boolean truncated,
-            boolean recorded,
             @Nullable String next) {}
 
     private final TokenAccess access;
@@ -105,7 +103,6 @@ final class KeyListing {
                                     keys.subList(from, to),
                                     keys.size(),
                                     !found.isLast(),
-                                    access.admin().keyStatistics().areRecorded(),
                                     to < keys.size() ? Cursor.of(Integer.toString(to)) : null));
                         })));
     }

@@ -50,7 +50,7 @@ final class KeyWords {
         return sentences;
     }
 
-    static String loss(KeyGroup group, KeyEntry key, List<KeyDetails.RecentUser> users, boolean recorded) {
+    static String loss(KeyGroup group, KeyEntry key, List<KeyDetails.RecentUser> users) {
         List<String> sentences = new ArrayList<>();
         sentences.add("This destroys "
                 + list(group.objects().stream()
@@ -62,14 +62,14 @@ final class KeyWords {
             sentences.add("Anything that only this key can decrypt, unwrap or derive is lost too.");
         }
         if (main.objectClass().filter(ObjectClass::isKey).isPresent()) {
-            sentences.add(use(key, users, recorded));
+            sentences.add(use(key, users));
         }
         return String.join(" ", sentences);
     }
 
-    private static String use(KeyEntry key, List<KeyDetails.RecentUser> users, boolean recorded) {
+    private static String use(KeyEntry key, List<KeyDetails.RecentUser> users) {
         if (key.lastUsedAt() == null) {
-            return recorded ? "No use of it has been recorded." : "The cluster does not record the use of keys yet.";
+            return "No use of it has been recorded.";
         }
         List<String> names = users.stream()
                 .map(user ->

@@ -108,11 +108,7 @@ final class RotationResource {
     }
 
     static RouteResult<RotationService> service(NodeAccess node) {
-        return node.rotation()
-                .map(service -> service.isAvailable()
-                        ? RouteResult.of(service)
-                        : RouteResult.<RotationService>upgradeRequired(node))
-                .orElseGet(ServingNode::unavailable);
+        return node.rotation().map(RouteResult::of).orElseGet(ServingNode::unavailable);
     }
 
     static <T> RouteResult<T> result(RotationService.Reply<T> reply) {

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.api;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.feature.ClusterLevel;
 import java.util.List;
 import java.util.function.Function;
 
@@ -43,14 +42,6 @@ public sealed interface RouteResult<R> {
 
     static <R> RouteResult<R> refused(ProblemKind kind, String detail) {
         return new Refused<>(Problem.of(kind, detail));
-    }
-
-    /** Refuses an operation whose feature is above the level that the node knows. */
-    static <R> RouteResult<R> upgradeRequired(NodeAccess node) {
-        ClusterLevel known = new ClusterLevel(node.self().levels().cluster());
-        return refused(
-                known.equals(ClusterLevel.NONE) ? ProblemKind.UNAVAILABLE : ProblemKind.CONFLICT,
-                "This is not available: " + known.advice() + ".");
     }
 
     static <T, R> RouteResult<R> of(Outcome<T> outcome, Function<? super T, ? extends R> view) {

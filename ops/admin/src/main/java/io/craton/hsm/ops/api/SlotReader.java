@@ -85,10 +85,6 @@ final class SlotReader {
     private Outcome<SlotView> read(AdminService admin, SlotId slot, ApiCall<?> call, long deadlineNanos) {
         SlotGrants grants = applications.grants(slot);
         var names = applications.ownerNames(call.caller().id());
-        return admin.tokenManager().isAvailable()
-                ? admin.tokenManager()
-                        .inspect(slot, deadlineNanos)
-                        .map(details -> SlotView.of(details.description(), Optional.of(details), grants, names))
-                : admin.token(slot, deadlineNanos).map(token -> SlotView.of(token, Optional.empty(), grants, names));
+        return admin.tokenManager().inspect(slot, deadlineNanos).map(details -> SlotView.of(details, grants, names));
     }
 }

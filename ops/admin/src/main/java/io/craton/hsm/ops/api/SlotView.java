@@ -10,7 +10,6 @@ import io.craton.hsm.actors.admin.TokenDetails;
 import io.craton.hsm.actors.admin.TokenDetails.PinStatus;
 import io.craton.hsm.core.id.OwnerId;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record SlotView(int slot, boolean answers, @Nullable Token token) {
     /**
      * @param objects token objects, private ones included
-     * @param keys the secret and private keys among them; absent until the cluster's feature level supports it
+     * @param keys the secret and private keys among them
      * @param contents the objects in words, for example "41 keys and 3 other objects"; empty if there are none
      * @param applications processes that use the token
      * @param logins processes that are logged in
@@ -36,7 +35,7 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
             @Nullable String serial,
             int objects,
             int privateObjects,
-            @Nullable Integer keys,
+            int keys,
             String contents,
             int applications,
             int sessions,
@@ -51,7 +50,7 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
     /**
      * @param failures failed attempts since the last successful login
      * @param locked for everyone, until an operator unlocks it
-     * @param attemptsLeft until it is locked for everyone; absent until the cluster's feature level supports it
+     * @param attemptsLeft until it is locked for everyone; absent if the PIN is not set
      * @param owners the applications and operators with failed attempts since their last successful login
      * @param words the state, for people
      */
@@ -70,14 +69,9 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
      */
     public record PinOwner(String name, int failures, int attemptsLeft, long delayMillis) {}
 
-    /** @param details empty until the cluster's feature level supports them */
-    static SlotView of(
-            TokenDescription description,
-            Optional<TokenDetails> details,
-            SlotGrants grants,
-            Function<OwnerId, String> names) {
+    static SlotView of(TokenDetails details, SlotGrants grants, Function<OwnerId, String> names) {
+        TokenDescription description = details.description();
         TokenView view = description.view();
-        Optional<Integer> keys = details.map(TokenDetails::keys);
         return new SlotView(
                 view.slot().value(),
                 true,
@@ -87,8 +81,8 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
                         view.initialized() ? view.serial() : null,
                         description.objects(),
                         description.privateObjects(),
-                        keys.orElse(null),
-                        contents(description.objects(), keys.orElse(0)),
+                        details.keys(),
+                        contents(description.objects(), details.keys()),
                         description.applications(),
                         view.sessions(),
                         view.readWriteSessions(),
@@ -99,14 +93,9 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
                                 view.userPinInitialized(),
                                 description.userPinFailures(),
                                 view.userPin(),
-                                details.map(TokenDetails::userPin),
+                                details.userPin(),
                                 names),
-                        pin(
-                                view.initialized(),
-                                description.soPinFailures(),
-                                view.soPin(),
-                                details.map(TokenDetails::soPin),
-                                names),
+                        pin(view.initialized(), description.soPinFailures(), view.soPin(), details.soPin(), names),
                         grants));
     }
 
@@ -118,26 +107,26 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
     }
 
     private static Pin pin(
-            boolean set,
-            int failures,
-            PinStanding standing,
-            Optional<PinStatus> status,
-            Function<OwnerId, String> names) {
+            boolean set, int failures, PinStanding standing, PinStatus status, Function<OwnerId, String> names) {
         boolean locked = standing == PinStanding.LOCKED;
-        Integer left = status.filter(_ -> set).map(PinStatus::triesLeft).orElse(null);
-        List<PinOwner> owners = status.stream()
-                .flatMap(it -> it.owners().stream())
+        Integer left = set ? status.triesLeft() : null;
+        List<PinOwner> owners = status.owners().stream()
                 .map(it -> new PinOwner(names.apply(it.owner()), it.failures(), it.triesLeft(), it.delayMillis()))
                 .toList();
-        return new Pin(set, failures, locked, left, owners, set ? words(failures, locked, left, owners) : "not set");
+        return new Pin(
+                set,
+                failures,
+                locked,
+                left,
+                owners,
+                set ? words(failures, locked, status.triesLeft(), owners) : "not set");
     }
 
-    private static String words(int failures, boolean locked, @Nullable Integer left, List<PinOwner> owners) {
+    private static String words(int failures, boolean locked, int left, List<PinOwner> owners) {
         if (locked) {
             return "locked until an operator unlocks it";
         }
-        String overall =
-                failures == 0 ? "set" : count(failures, "failed attempt") + (left == null ? "" : ", " + left + " left");
+        String overall = failures == 0 ? "set" : count(failures, "failed attempt") + ", " + left + " left";
         List<String> lockedFor = owners.stream()
                 .filter(owner -> owner.attemptsLeft() == 0)
                 .map(PinOwner::name)

@@ -53,14 +53,12 @@ final class StatefulSigningResource {
                 call,
                 slot -> ServingNode.admin(
                         node,
-                        admin -> admin.keyLimits().isAvailable()
-                                ? RouteResult.of(
-                                        admin.keyLimits().statefulSigning(slot, change, call.deadlineNanos()),
-                                        isOn -> new StatefulSigningView(
-                                                isOn,
-                                                StatefulSigning.RISK,
-                                                "Signing with stateful keys is " + (isOn ? "on" : "off")
-                                                        + " for the token in slot " + slot.value() + "."))
-                                : RouteResult.upgradeRequired(node)));
+                        admin -> RouteResult.of(
+                                admin.keyLimits().statefulSigning(slot, change, call.deadlineNanos()),
+                                isOn -> new StatefulSigningView(
+                                        isOn,
+                                        StatefulSigning.RISK,
+                                        "Signing with stateful keys is " + (isOn ? "on" : "off")
+                                                + " for the token in slot " + slot.value() + "."))));
     }
 }

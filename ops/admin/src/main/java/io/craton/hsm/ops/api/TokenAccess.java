@@ -146,11 +146,8 @@ record TokenAccess(HsmService hsm, AdminService admin, TokenSession session, lon
                         }));
     }
 
-    /** Empty if the cluster level is too low for statistics. */
     RouteResult<Map<ObjectHandle, KeyStatistics>> statistics(List<ObjectHandle> objects, boolean withHistory) {
-        return admin.keyStatistics().areRecorded()
-                ? RouteResult.of(
-                        admin.keyStatistics().of(slot(), objects, withHistory, deadlineNanos), Function.identity())
-                : RouteResult.of(Map.of());
+        return RouteResult.of(
+                admin.keyStatistics().of(slot(), objects, withHistory, deadlineNanos), Function.identity());
     }
 }

@@ -95,9 +95,8 @@ final class TokenResource {
             Function<ApiCall<Q>, RouteResult<TokenWords>> target,
             BiFunction<TokenWords, ApiCall<Q>, RouteResult<TokenChanged>> change,
             BiFunction<TokenWords, Q, String> words) {
-        Function<ApiCall<Q>, RouteResult<TokenWords>> checked = call -> ServingNode.admin(
-                node,
-                admin -> admin.tokenManager().isAvailable() ? target.apply(call) : RouteResult.upgradeRequired(node));
+        Function<ApiCall<Q>, RouteResult<TokenWords>> checked =
+                call -> ServingNode.admin(node, _ -> target.apply(call));
         return new Route<>(
                         operation,
                         request,

@@ -59,9 +59,6 @@ final class UsageResource {
         }
         LocalDate first = LocalDate.now(ZoneOffset.UTC).minusDays(days - 1L);
         String since = first.atStartOfDay(ZoneOffset.UTC).toInstant().toString();
-        if (!statistics.areRecorded()) {
-            return RouteResult.of(new UsageView(false, since, List.of(), List.of(), List.of()));
-        }
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         TokenSlots slots = admin.tokenSlots(deadline - TIMEOUT.toNanos() / 2);
         List<Outcome<TokenUsage>> tokens = slots.found().stream()
@@ -95,7 +92,6 @@ final class UsageResource {
             }
         }
         return new UsageView(
-                true,
                 since,
                 keys.stream()
                         .sorted(Comparator.comparingLong(key -> -key.uses()))

@@ -8,16 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The busiest keys and their users in all tokens.
  *
- * @param recorded whether the cluster records statistics
  * @param since the start of the first day that is counted, in ISO 8601
  * @param unavailableSlots slots whose tokens did not answer, and are therefore missing
  */
-public record UsageView(
-        boolean recorded,
-        String since,
-        List<BusyKey> keys,
-        List<BusyUser> applications,
-        List<Integer> unavailableSlots) {
+public record UsageView(String since, List<BusyKey> keys, List<BusyUser> applications, List<Integer> unavailableSlots) {
     /** @param label absent for a private key while nobody is logged in to its token */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record BusyKey(

@@ -54,13 +54,10 @@ final class PinCheck {
         return admin.tokenSlots(System.nanoTime() + TIMEOUT.toNanos());
     }
 
-    /** Asks the leader of a token. Older leaders do not report the failures of each owner. */
+    /** Asks the leader of a token. */
     static Optional<TokenDetails> read(AdminService admin, SlotId slot) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        PinStatus unknown = new PinStatus(0, List.of());
-        Outcome<TokenDetails> token = admin.tokenManager().isAvailable()
-                ? admin.tokenManager().inspect(slot, deadline)
-                : admin.token(slot, deadline).map(it -> new TokenDetails(it, 0, unknown, unknown, LimitWarnings.NONE));
+        Outcome<TokenDetails> token = admin.tokenManager().inspect(slot, deadline);
         return token instanceof Outcome.Done<TokenDetails>(TokenDetails details)
                 ? Optional.of(details)
                 : Optional.empty();

@@ -104,8 +104,8 @@ public final class RotationScheduler {
      */
     public void poll(long change, boolean acts, long nanos) {
         Optional<RotationService> present = service.get();
-        if (present.isEmpty() || !present.get().isAvailable()) {
-            isComplete = present.isPresent();
+        if (present.isEmpty()) {
+            isComplete = false;
             return;
         }
         if (!isRunning.compareAndSet(false, true)) {

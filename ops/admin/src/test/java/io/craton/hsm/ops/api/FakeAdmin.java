@@ -49,8 +49,6 @@ final class FakeAdmin implements AdminService {
     /** Whether the creation of a token times out, although the token is created. */
     volatile boolean losesAnswers;
 
-    volatile boolean upgraded = true;
-
     FakeAdmin(InMemoryNode node) {
         this.real = node.admin();
     }
@@ -195,10 +193,6 @@ final class FakeAdmin implements AdminService {
     public TokenManager tokenManager() {
         TokenManager tokens = real.tokenManager();
         return new TokenManager() {
-            @Override
-            public boolean isAvailable() {
-                return upgraded;
-            }
 
             @Override
             public Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos) {

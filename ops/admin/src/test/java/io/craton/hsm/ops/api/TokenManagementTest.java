@@ -184,16 +184,6 @@ class TokenManagementTest {
         assertThat(token().soPin().words()).isEqualTo("set");
     }
 
-    @Test
-    void asksForAnUpgradeBelowItsFeatureLevelButStillShowsTokens() {
-        fixture.admin.upgraded = false;
-
-        assertThat(reason(create("web", null))).contains("cluster upgrade");
-        assertThat(reason(rename("web"))).contains("cluster upgrade");
-        assertThat(token().keys()).isNull();
-        value(delete(), Done.class);
-    }
-
     private RouteResult<?> create(String label, @Nullable Integer minPinLength) {
         return call(
                 AdminOperation.TOKEN_CREATE, new CreateRequest(label, pin(SO_PIN), pin(USER_PIN), null, minPinLength));

@@ -42,7 +42,6 @@ class FormerTotpSealsTest {
     void areSealedUnderTheNewKeyAndNothingElseChanges() throws IOException {
         try (ClusterKey key = ClusterKey.of(key(1));
                 ClusterKey onlyNew = ClusterKey.of(key(2))) {
-            key.markBlobs();
             SealedTotpSecrets secrets = new SealedTotpSecrets(key);
             PendingSignIn signIn =
                     new PendingSignIn(ENROLLING, Set.of(), "here", Optional.empty(), 0, Optional.empty());

@@ -120,9 +120,6 @@ final class KeyCommands {
             if (found.path("truncated").asBoolean()) {
                 note("The token has too many objects, so only the oldest were examined. Use --search to find others.");
             }
-            if (!found.path("recorded").asBoolean()) {
-                note(KeyText.NOT_RECORDED);
-            }
             return ExitCode.OK;
         }
     }
@@ -160,9 +157,6 @@ final class KeyCommands {
         @Override
         int run(AdminClient client, String session, JsonNode details) {
             print(details, () -> KeyText.details(details));
-            if (!details.path("recorded").asBoolean()) {
-                note(KeyText.NOT_RECORDED);
-            }
             return ExitCode.OK;
         }
     }
@@ -264,9 +258,6 @@ final class KeyCommands {
         public Integer call() throws CliException {
             JsonNode usage = client().get(AdminOperation.USAGE_SHOW.pathWith() + "?days=" + days + "&limit=" + limit);
             print(usage, () -> KeyText.busiest(usage));
-            if (!usage.path("recorded").asBoolean()) {
-                note(KeyText.NOT_RECORDED);
-            }
             if (!usage.path("unavailableSlots").isEmpty()) {
                 note("These slots did not answer and are missing: "
                         + ClusterText.joined(usage.path("unavailableSlots")));

@@ -7,8 +7,6 @@ import java.util.stream.Stream;
 
 /** Formats keys and their statistics. Times are in UTC. */
 final class KeyText {
-    static final String NOT_RECORDED =
-            "The cluster does not record the use of keys yet. Unless the node is starting or joining, run 'craton-admin cluster upgrade'.";
 
     private KeyText() {}
 

@@ -35,7 +35,6 @@ import io.craton.hsm.ops.operators.FormerTotpSeals;
 import io.craton.hsm.ops.operators.OperatorCertificateService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The replicated states other than tokens. */
@@ -63,10 +62,9 @@ final class ClusterStates {
     private ClusterStates() {}
 
     /** Binds the states and events of all agreed kinds to the serializer that seals them. */
-    static SealingSetup sealing(ClusterKey clusterKey, Supplier<ClusterLevel> level) {
+    static SealingSetup sealing(ClusterKey clusterKey) {
         return new SealingSetup(
                 clusterKey,
-                level,
                 AGREED.stream()
                         .flatMap(kind -> Stream.of(kind.stateType(), kind.eventType()))
                         .toArray(PersistedType<?>[]::new));

@@ -170,7 +170,7 @@ final class ServingParts implements AutoCloseable {
             NodeSystem system = started.add(NodeSystem.start(
                     settings,
                     new RaftJournalSetup(raft, name -> address(settings, name)),
-                    ClusterStates.sealing(clusterKey, level::get),
+                    ClusterStates.sealing(clusterKey),
                     leases));
             RaftConsensus consensus = new RaftConsensus(
                     raft,
@@ -193,10 +193,9 @@ final class ServingParts implements AutoCloseable {
                     configuration.crypto().threads(),
                     configuration.crypto().pinIterations(),
                     configuration.gateway().minority(),
-                    level::get,
                     Clock.systemUTC()));
             ClusterAdmin admin = started.add(node.startAdmin(system, consensus, facts, Clock.systemUTC()));
-            audit.cluster().connect(QuestionActor.start(system, admin::lastKnown, level::get, audit.cluster()::answer));
+            audit.cluster().connect(QuestionActor.start(system, admin::lastKnown, audit.cluster()::answer));
             AgreedStates agreed = started.add(AgreedStates.start(system, consensus, ClusterStates.AGREED));
             leases.agreeIn(agreed.state(DowningLeases.KIND));
             HeapExchange heaps = started.add(

@@ -21,6 +21,8 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -140,7 +142,7 @@ class TokenRestoreIT {
         for (TokenEvent event : List.of(
                 new TokenEvent.TokenInitialized(
                         cause, "large", "0123456789abcdef", new WrappedSecret(Octets.EMPTY, 1, Octets.EMPTY)),
-                new TokenEvent.ObjectsCreated(cause, keys))) {
+                new TokenEvent.ObjectsCreated(cause, keys, new UserAndTime(new KeyUser("web", false), 0)))) {
             token = TokenMachine.evolve(token, event);
         }
         Path file = directory.resolve("large.token");

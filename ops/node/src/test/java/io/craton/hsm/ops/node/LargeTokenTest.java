@@ -7,8 +7,6 @@ import com.typesafe.config.ConfigFactory;
 import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.SerializerInParts;
-import io.craton.hsm.core.feature.BuildLevel;
-import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
@@ -17,6 +15,8 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.PersistenceIds;
@@ -79,9 +79,7 @@ class LargeTokenTest {
         system = ActorSystem.create(
                 "large",
                 ActorSystemSetup.create(
-                        BootstrapSetup.create(config),
-                        new SealingSetup(
-                                ClusterKey.of(new byte[ClusterKey.BYTES]), () -> new ClusterLevel(BuildLevel.get()))));
+                        BootstrapSetup.create(config), new SealingSetup(ClusterKey.of(new byte[ClusterKey.BYTES]))));
     }
 
     @AfterEach
@@ -129,7 +127,10 @@ class LargeTokenTest {
                     true,
                     numbered(i, ATTRIBUTES_BYTES),
                     Optional.of(numbered(i, MATERIAL_BYTES)));
-            token = TokenMachine.evolve(token, new TokenEvent.ObjectsCreated(cause, List.of(object)));
+            token = TokenMachine.evolve(
+                    token,
+                    new TokenEvent.ObjectsCreated(
+                            cause, List.of(object), new UserAndTime(new KeyUser("web", false), 0)));
         }
         return token;
     }

@@ -20,7 +20,6 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.attest.AttestationKeys;
 import io.craton.hsm.core.audit.AuditTreeEvent;
-import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
 import io.craton.hsm.core.keyring.ProtectionState;
@@ -90,8 +89,7 @@ class PersistedTypesTest {
                                 TestAuthority.create(directory, "nodes").issue("n1")),
                         KeyPolicy.STRICT,
                         6),
-                ClusterStates.sealing(
-                        ClusterKey.of(new byte[ClusterKey.BYTES]), () -> new ClusterLevel(BuildLevel.get())),
+                ClusterStates.sealing(ClusterKey.of(new byte[ClusterKey.BYTES])),
                 new LeaseSetup());
         serialization = SerializationExtension.get(system.system());
     }
