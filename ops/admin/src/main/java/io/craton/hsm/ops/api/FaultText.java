@@ -122,8 +122,8 @@ public record FaultText(String cause, String nextStep) {
                         "Check that it is complete and unchanged, and was made for this key.");
             case FUNCTION_NOT_SUPPORTED ->
                 new FaultText(
-                        "The cluster does not support this at its feature level",
-                        "Check the level with 'craton-admin status', and see docs/operate/upgrading.md.");
+                        "The mechanism does not support this operation",
+                        "Use another mechanism, or pass the data in one part.");
         };
     }
 }

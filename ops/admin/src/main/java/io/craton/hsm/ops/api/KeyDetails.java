@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Everything about one key except its secret.
  *
  * @param token the label of its token
- * @param stateRecord absent if the cluster level is too low for states
+ * @param stateRecord absent for built-in and session objects
  * @param objects the main object first, each with all its public attributes
  * @param protection sentences on whether the key can leave the token, and on its origin
  * @param publicKey PEM; absent if there is none
