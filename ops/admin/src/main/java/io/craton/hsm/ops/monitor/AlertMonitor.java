@@ -81,7 +81,7 @@ public final class AlertMonitor implements AutoCloseable {
     private String lastFailure = "";
 
     /**
-     * @param state empty while this node rejoins the cluster, and until the cluster level enables it
+     * @param state empty while this node rejoins the cluster
      * @param rejectedCalls the totals of this node, by application
      */
     public AlertMonitor(

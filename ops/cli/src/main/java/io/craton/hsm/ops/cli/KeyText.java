@@ -82,7 +82,6 @@ final class KeyText {
                         key.has("validFrom") || key.has("validUntil")
                                 ? key.path("validFrom").asText("any time") + " to "
                                         + key.path("validUntil").asText("any time")
-                                        + (details.has("stateRecord") ? "" : " (enforced after 'cluster upgrade')")
                                 : "no dates set")
                 .row("Created", event(key, "created", "not recorded"))
                 .row("Last used", event(key, "lastUsed", "no use recorded"))

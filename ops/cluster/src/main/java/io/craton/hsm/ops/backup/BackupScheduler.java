@@ -51,7 +51,7 @@ public final class BackupScheduler implements AutoCloseable {
             AgreedState<BackupSchedule, BackupSchedule.Changed> schedule, AgreedState<BackupRuns, Changed> runs) {}
 
     /**
-     * @param state empty while this node rejoins the cluster, and until the cluster level enables it
+     * @param state empty while this node rejoins the cluster
      * @param leads whether this node leads the group {@code meta}
      */
     public BackupScheduler(
@@ -123,7 +123,7 @@ public final class BackupScheduler implements AutoCloseable {
         return knownSchedule().isOn() ? known : BackupRuns.NONE;
     }
 
-    /** The start of the next period; empty without a schedule, or until the cluster level enables it. */
+    /** The start of the next period; empty without a schedule, or while this node rejoins the cluster. */
     public Optional<Instant> next() {
         BackupSchedule schedule = knownSchedule();
         return !schedule.isOn() || state.get().isEmpty()
