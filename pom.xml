@@ -19,18 +19,26 @@
 
   <modules>
     <module>cluster-core</module>
+    <module>pkcs11-gateway/client</module>
     <module>raft</module>
-    <module>crypto-backend</module>
-    <module>token-actors</module>
-    <module>pkcs11-gateway</module>
+    <module>crypto-backend/module</module>
+    <module>crypto-backend/cryptoki</module>
+    <module>ops/formats</module>
     <module>auth</module>
+    <module>token-actors/cluster</module>
+    <module>token-actors/keys</module>
+    <module>pkcs11-gateway/server</module>
+    <module>ops/api</module>
     <module>ops/audit</module>
     <module>ops/cli</module>
     <module>ops/cluster</module>
+    <module>ops/listener</module>
     <module>ops/admin</module>
+    <module>ops/console</module>
     <module>ops/certification</module>
     <module>ops/setup</module>
     <module>ops/node</module>
+    <module>ops/system-tests</module>
     <module>ops/packaging</module>
   </modules>
 
@@ -123,6 +131,42 @@
       <dependency>
         <groupId>io.craton.hsm</groupId>
         <artifactId>auth</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>pkcs11-client</artifactId>
+        <version>${project.version}</version>
+        <type>pom</type>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>cryptoki</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>token-keys</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-listener</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -667,6 +711,7 @@
             <configuration>
               <skip>${maven.test.skip}</skip>
               <includeScope>test</includeScope>
+              <excludeTypes>pom</excludeTypes>
               <outputFile>${project.build.directory}/test-classpath</outputFile>
               <!-- Its date tells when the module was built. -->
               <regenerateFile>true</regenerateFile>

@@ -11,7 +11,7 @@
 
   <artifactId>auth</artifactId>
   <name>Craton HSM :: auth</name>
-  <description>Identity and authority: who an operator is, and what an operator may do.</description>
+  <description>Identity and authority: who an operator or an application is, and what each may do.</description>
 
   <properties>
     <automatic.module.name>io.craton.hsm.auth</automatic.module.name>

@@ -6,7 +6,7 @@ use_cluster() {
     CRATON_HOME=$(realpath -m "${CRATON_HOME:-$repo/.craton}")
     export CRATON_HOME CRATON_NO_BUILD=1
     library=$(sed -n 's/^module: //p' "$CRATON_HOME/craton-hsm.module") || die "no cluster in $CRATON_HOME: run bin/craton up"
-    tree=${library%/pkcs11-gateway/target/*}
+    tree=${library%/pkcs11-gateway/*}
     craton=$tree/bin/craton
     [ -x "$craton" ] || die "the cluster in $CRATON_HOME was not created by a source tree"
     [ -x "$load_tool" ] || die "$load_tool has not been built: run bin/craton up"

@@ -8,7 +8,7 @@ stages() {
     audited+=("$home")
     CRATON_HOME=$home CRATON_NODE_JAVA_OPTS=-Dcraton.stages=$work/stages.bin "$repo/bin/craton" up --nodes 1 >/dev/null
     eval "$(CRATON_HOME=$home "$repo/bin/craton" env)"
-    gcc -O2 -rdynamic -I"$repo/pkcs11-gateway/target/generated-native" -o "$work/p11_stages" "$repo/ops/node/src/test/native/p11_stages.c" -ldl
+    gcc -O2 -rdynamic -I"$repo/pkcs11-gateway/client/target/generated-native" -o "$work/p11_stages" "$repo/ops/system-tests/src/test/native/p11_stages.c" -ldl
     load=$(cut -d' ' -f1-3 /proc/loadavg)
     "$work/p11_stages" "$CRATON_MODULE" "$CRATON_TOKEN" "$CRATON_USER_PIN_FILE" "$work/stages.bin" "$(cat "$home/n1/pid")" "$warm_up" "$signatures" >"$work/table"
     awk -F'\t' '

@@ -10,10 +10,10 @@ aot_cache=$repo/ops/node/target/node.aot
 admin_aot_cache=$repo/ops/cli/target/admin.aot
 
 jvm_arguments=$repo/ops/packaging/jvm
-backends_directory=$repo/crypto-backend/target/backends
-module=$repo/pkcs11-gateway/target/native/libcraton_hsm.so
-token_tool=$repo/pkcs11-gateway/target/native/craton-token
-load_tool=$repo/pkcs11-gateway/target/native/craton-load
+backends_directory=$repo/crypto-backend/module/target/backends
+module=$repo/pkcs11-gateway/client/target/native/libcraton_hsm.so
+token_tool=$repo/pkcs11-gateway/client/target/native/craton-token
+load_tool=$repo/pkcs11-gateway/client/target/native/craton-load
 
 default_home() {
     echo "$repo/.craton"
@@ -69,14 +69,14 @@ build_sources() {
         log=$(mktemp)
         # Maven keeps the classes of protobuf messages that were removed, and they no longer compile.
         [ -z "$(find "$repo" -name '*.proto' -path '*/src/main/*' -newer "$class_path_file" 2>/dev/null)" ] ||
-            rm -rf "$repo"/{*,ops/*}/target/{generated-sources/protobuf,protobuf-maven-plugin}
+            rm -rf "$repo"/{*,*/*}/target/{generated-sources/protobuf,protobuf-maven-plugin}
         if ! (cd "$repo" && mvn -q -B -T 2 -Dmaven.test.skip=true -Dcompiler.checks=-Xdiags:compact package) >"$log" 2>&1 8<&-; then
             grep -E '^\[ERROR\]' "$log" | head -n 20 >&2 || tail -n 20 "$log" >&2
             die "the build failed; the whole output is in $log"
         fi
         rm -f "$log"
         # These integrity tags belong to the previous build.
-        find "$repo"/*/target "$repo"/ops/*/target -name '*.hmac' -delete
+        find "$repo"/*/target "$repo"/*/*/target -name '*.hmac' -delete
     fi
     [ -e "$module" ] || die "$module was not built"
     exec 8<&-

@@ -12,7 +12,7 @@
 
   <artifactId>ops-admin</artifactId>
   <name>Craton HSM :: ops :: admin</name>
-  <description>Administration of a running node: REST API, console, JMX, gRPC and metrics.</description>
+  <description>Administration of a running node: REST API, JMX, gRPC and metrics.</description>
 
   <properties>
     <automatic.module.name>io.craton.hsm.ops.admin</automatic.module.name>
@@ -28,16 +28,16 @@
       <artifactId>ops-cluster</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.javalin</groupId>
-      <artifactId>javalin</artifactId>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>token-keys</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.jetty.http2</groupId>
-      <artifactId>jetty-http2-server</artifactId>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.jetty</groupId>
-      <artifactId>jetty-alpn-java-server</artifactId>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-listener</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -54,14 +54,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>gg.jte</groupId>
-      <artifactId>jte-runtime</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>htmx.org</artifactId>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -131,29 +123,26 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.craton.hsm</groupId>
+          <artifactId>ops-formats</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.craton.hsm</groupId>
+          <artifactId>token-keys</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>gg.jte</groupId>
-        <artifactId>jte-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>console-templates</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
-              <contentType>Html</contentType>
-              <trimControlStructures>true</trimControlStructures>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>

@@ -12,7 +12,7 @@
 
   <artifactId>ops-audit</artifactId>
   <name>Craton HSM :: ops :: audit</name>
-  <description>The verifiable audit log: writing, forwarding, searching and verifying it.</description>
+  <description>Writes and forwards the audit log of a node.</description>
 
   <properties>
     <automatic.module.name>io.craton.hsm.ops.audit</automatic.module.name>
@@ -31,21 +31,21 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Only writing the log needs these. The command line reads logs and does not carry them. -->
     <dependency>
       <groupId>io.craton.hsm</groupId>
       <artifactId>crypto-backend</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
       <artifactId>token-actors</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
       <artifactId>auth</artifactId>
-      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-formats</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -81,6 +81,13 @@
         <dependency>
           <groupId>io.craton.hsm</groupId>
           <artifactId>token-actors</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.craton.hsm</groupId>
+          <artifactId>ops-formats</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -25,7 +25,15 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-audit</artifactId>
+      <artifactId>cryptoki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-api</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

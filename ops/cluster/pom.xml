@@ -37,15 +37,15 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>pkcs11-gateway</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.craton.hsm</groupId>
       <artifactId>auth</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
       <artifactId>ops-audit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>cryptoki</artifactId>
     </dependency>
     <dependency>
       <groupId>com.typesafe</groupId>

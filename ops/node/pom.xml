@@ -12,7 +12,7 @@
 
   <artifactId>ops-node</artifactId>
   <name>Craton HSM :: ops :: node</name>
-  <description>The node process, which wires the other modules together, and the end-to-end tests.</description>
+  <description>The node process, which wires the other modules together.</description>
 
   <properties>
     <automatic.module.name>io.craton.hsm.ops.node</automatic.module.name>
@@ -32,57 +32,23 @@
       <artifactId>ops-admin</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>pkcs11-gateway</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
+      <!-- Only so that the client library is built first. -->
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-certification</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- bin/craton runs it as a program. No provider may be on the class path of a node. -->
-      <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-setup</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.microsoft.playwright</groupId>
-      <artifactId>playwright</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>playwright</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Only for the JSON schemas in its jar. -->
-      <groupId>org.cyclonedx</groupId>
-      <artifactId>cyclonedx-core-java</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
+      <artifactId>pkcs11-client</artifactId>
+      <type>pom</type>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
@@ -145,36 +111,14 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.craton.hsm</groupId>
+          <artifactId>ops-formats</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Tests run this S3 server as a program: its libraries conflict with those of a node. -->
-                <id>s3-server</id>
-                <phase>generate-test-resources</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>org.gaul</groupId>
-                      <artifactId>s3proxy</artifactId>
-                      <version>${s3proxy.version}</version>
-                      <classifier>jar-with-dependencies</classifier>
-                      <destFileName>s3proxy.jar</destFileName>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}/test-programs</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- The software bill of materials, which craton-cert package completes. It takes as long as the compiler. -->

@@ -105,7 +105,7 @@ stage_node_programs() {
     stage_program node "$1"
     stage_program setup "$1"
     stage_jvm_arguments "$1"
-    for backend in "$repo"/crypto-backend/target/backends/*/; do
+    for backend in "$repo"/crypto-backend/module/target/backends/*/; do
         install -D -m 644 -t "$1/backends/$(basename "$backend")" "$backend/provider.jar"
     done
     write_integrity_files "$1"/lib/*.jar "$1"/backends/*/provider.jar

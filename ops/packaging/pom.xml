@@ -55,7 +55,7 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-node</artifactId>
+          <artifactId>ops-system-tests</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

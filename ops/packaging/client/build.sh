@@ -47,7 +47,7 @@ require_cross_build() {
 
 # Prints the path of a finished copy of the library in the build tree.
 native_library() {
-    finish_library "$repo/pkcs11-gateway/target/native/libcraton_hsm.so" strip "$work/native"
+    finish_library "$repo/pkcs11-gateway/client/target/native/libcraton_hsm.so" strip "$work/native"
 }
 
 # Compiles the library for the platform named $1, with the compiler $2, the strip command $3 and the OpenSSL in
@@ -55,7 +55,7 @@ native_library() {
 compile_library() {
     local objects=$work/$1-objects
     progress "Compiling the library for $1..."
-    make -s -C "$repo/pkcs11-gateway/src/main/native" CC="$2" OPENSSL="$4" OUT="$objects" "$objects/libcraton_hsm.so" >&2
+    make -s -C "$repo/pkcs11-gateway/client/src/main/native" CC="$2" OPENSSL="$4" OUT="$objects" "$objects/libcraton_hsm.so" >&2
     finish_library "$objects/libcraton_hsm.so" "$3" "$work/$1"
 }
 

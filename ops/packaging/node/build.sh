@@ -46,7 +46,7 @@ stage_installation() {
 # The demo and the training of the start-up cache are bin/craton. They have their own copy of the client library, so that
 # they work without the client package.
 stage_demo() {
-    local root=$1 native=$repo/pkcs11-gateway/target/native
+    local root=$1 native=$repo/pkcs11-gateway/client/target/native
     install -D -m 755 -t "$root/bin" "$repo"/bin/{craton,craton-admin}
     install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
     rm "$root"/bin/lib/bench-*.sh

@@ -5,27 +5,30 @@ import java.nio.file.Path;
 
 /**
  * Generates the C and Java wire codecs, the PKCS#11 header and the PKCS#11 constants from the files in {@code
- * src/main/schema}. Run it with the JDK's source launcher: {@code java WireGenerator.java SCHEMA_DIR JAVA_DIR C_DIR}.
+ * src/main/schema}. Run it with the JDK's source launcher: {@code java WireGenerator.java SCHEMA_DIR java|c OUTPUT_DIR}.
  * Unchanged files are not rewritten, which avoids recompilation.
  */
 final class WireGenerator {
     static final String PACKAGE = "io.craton.hsm.gateway.wire";
 
     public static void main(String[] args) throws IOException {
-        if (args.length != 3) {
-            System.err.println("usage: java WireGenerator.java SCHEMA_DIR JAVA_DIR C_DIR");
+        if (args.length != 3 || !args[1].matches("java|c")) {
+            System.err.println("usage: java WireGenerator.java SCHEMA_DIR java|c OUTPUT_DIR");
             System.exit(2);
         }
         Path schemas = Path.of(args[0]);
-        Path java = Path.of(args[1]).resolve(PACKAGE.replace('.', '/'));
-        Path c = Path.of(args[2]);
+        Path output = Path.of(args[2]);
         Schema schema = Schema.read(schemas.resolve("wire.schema"));
         Pkcs11Tables tables = Pkcs11Tables.read(schemas);
 
-        new JavaWire(schema).files().forEach((name, text) -> write(java.resolve(name), text));
-        new JavaConstants(tables).files().forEach((name, text) -> write(java.resolve(name), text));
-        new CWire(schema).files().forEach((name, text) -> write(c.resolve(name), text));
-        new CHeader(tables).files().forEach((name, text) -> write(c.resolve(name), text));
+        if (args[1].equals("java")) {
+            Path java = output.resolve(PACKAGE.replace('.', '/'));
+            new JavaWire(schema).files().forEach((name, text) -> write(java.resolve(name), text));
+            new JavaConstants(tables).files().forEach((name, text) -> write(java.resolve(name), text));
+        } else {
+            new CWire(schema).files().forEach((name, text) -> write(output.resolve(name), text));
+            new CHeader(tables).files().forEach((name, text) -> write(output.resolve(name), text));
+        }
     }
 
     private static void write(Path file, String text) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * indirectly. Integration tests run whole programs, so every production change affects them. Documents affect the tests
  * that mention them. Any other file affects all tests of its module.
  */
-final class Change {
+public final class Change {
     private static final Pattern JAVA = Pattern.compile("(.+)/src/(main|test)/java/(.+)\\.java");
     private static final Pattern DOCUMENT = Pattern.compile("docs/.*|[A-Z]+\\.md|LICENSE");
 

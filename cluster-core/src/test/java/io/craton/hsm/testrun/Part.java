@@ -21,6 +21,6 @@ enum Part {
         if (test.cluster() == Cluster.OWN) {
             return test.simpleName().charAt(0) <= 'K' ? OWN_CLUSTERS_A_TO_K : OWN_CLUSTERS_L_TO_Z;
         }
-        return test.module().endsWith("ops/node") ? SHARED_CLUSTER : IN_PROCESS;
+        return test.module().endsWith("ops/system-tests") ? SHARED_CLUSTER : IN_PROCESS;
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SelectionTest {
-    private static final Path NODE = Path.of("ops/node");
+    private static final Path NODE = Path.of("ops/system-tests");
     private static final Set<Part> ALL = Set.of(Part.values());
 
     private static final TestClass SHORT = new TestClass(Path.of("raft"), "a.ShortTest", Set.of());

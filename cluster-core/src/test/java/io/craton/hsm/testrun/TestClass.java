@@ -30,7 +30,7 @@ record TestClass(Path module, String name, Set<String> tags) {
 
     /** These modules have no actors, leases or elections. */
     private static final List<String> COMPUTING_MODULES =
-            List.of("cluster-core", "crypto-backend", "ops/certification");
+            List.of("cluster-core", "crypto-backend/module", "ops/certification");
 
     /** Which cluster a class needs: none, the one that all test classes of a run share, or its own. */
     enum Cluster {

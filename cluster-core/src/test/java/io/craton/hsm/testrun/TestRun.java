@@ -300,7 +300,7 @@ public final class TestRun {
                 .forEach(name -> properties.put(name, System.getProperty(name)));
         properties.put(
                 "craton.backends",
-                repository.resolve("crypto-backend/target/backends").toString());
+                repository.resolve("crypto-backend/module/target/backends").toString());
         properties.put("craton.long", String.valueOf(selection.tier() == Tier.LONG));
         properties.put(Worker.WATCHED, String.valueOf(watched));
         return properties;

@@ -30,8 +30,8 @@ final class WorkerProcess implements AutoCloseable {
     private static final String NO_OPTIMISER = "-XX:TieredStopAtLevel=1";
 
     /** Their tests mostly run cryptography, which takes five times as long without the optimising compiler. */
-    private static final List<String> CRYPTOGRAPHIC_MODULES =
-            List.of("crypto-backend", "auth", "ops/admin", "ops/certification");
+    private static final List<String> CRYPTOGRAPHIC_MODULES = List.of(
+            "crypto-backend/module", "token-actors/keys", "auth", "ops/admin", "ops/console", "ops/certification");
 
     private static final List<String> FLAGS = List.of(
             "--sun-misc-unsafe-memory-access=allow",

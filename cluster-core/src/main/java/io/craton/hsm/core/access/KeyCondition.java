@@ -1,10 +1,10 @@
 package io.craton.hsm.core.access;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.VersionLabels;
 import java.nio.charset.StandardCharsets;

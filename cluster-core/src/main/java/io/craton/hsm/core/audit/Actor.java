@@ -1,6 +1,7 @@
 package io.craton.hsm.core.audit;
 
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.Caller;
 
 /** The initiator of an audited operation. */
 public sealed interface Actor {

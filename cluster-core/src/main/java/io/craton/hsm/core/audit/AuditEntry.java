@@ -1,5 +1,6 @@
 package io.craton.hsm.core.audit;
 
+import io.craton.hsm.core.id.Caller;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 

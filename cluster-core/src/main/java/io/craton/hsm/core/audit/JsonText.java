@@ -1,5 +1,6 @@
 package io.craton.hsm.core.audit;
 
+import io.craton.hsm.core.Printable;
 import java.util.HexFormat;
 
 /** Writes one JSON object without whitespace, with members in insertion order. Not thread-safe. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.audit;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.nio.charset.StandardCharsets;

@@ -19,7 +19,6 @@ import static io.craton.hsm.core.mechanism.Operation.VERIFY_RECOVER;
 import static io.craton.hsm.core.mechanism.Operation.WRAP;
 
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
-import io.craton.hsm.core.object.KeyType;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,6 @@
 package io.craton.hsm.core.mechanism;
 
 import io.craton.hsm.core.mechanism.MechanismParameters.Oaep;
-import io.craton.hsm.core.object.KeyType;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,7 @@ final class BackendOrder {
 
     /**
      * For elliptic curves. {@code bc} has the curves that the others lack; see {@link
-     * io.craton.hsm.core.object.NamedCurve}.
+     * io.craton.hsm.core.mechanism.NamedCurve}.
      */
     static final List<String> CURVES = List.of("awslc", "jdk", "bc");
 

@@ -4,7 +4,6 @@ import static io.craton.hsm.core.mechanism.Operation.SIGN;
 import static io.craton.hsm.core.mechanism.Operation.VERIFY;
 
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
-import io.craton.hsm.core.object.KeyType;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;

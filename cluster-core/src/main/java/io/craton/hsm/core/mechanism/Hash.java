@@ -1,6 +1,5 @@
 package io.craton.hsm.core.mechanism;
 
-import io.craton.hsm.core.object.KeyType;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package io.craton.hsm.core.mechanism;
 
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
-import io.craton.hsm.core.object.KeyType;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.craton.hsm.core.mechanism;
 
-import io.craton.hsm.core.object.KeyType;
-
 /** How long an operation takes on any backend. Slow operations are scheduled separately so that they do not delay quick ones. */
 public enum Pace {
     /** Microseconds to a few milliseconds. */

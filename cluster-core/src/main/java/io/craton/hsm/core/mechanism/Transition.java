@@ -1,6 +1,5 @@
 package io.craton.hsm.core.mechanism;
 
-import io.craton.hsm.core.object.KeyType;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.EnumMap;

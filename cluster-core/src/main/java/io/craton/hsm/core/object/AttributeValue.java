@@ -1,6 +1,7 @@
 package io.craton.hsm.core.object;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import java.util.List;
 import java.util.Set;

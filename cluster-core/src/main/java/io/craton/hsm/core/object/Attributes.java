@@ -1,7 +1,9 @@
 package io.craton.hsm.core.object;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.craton.hsm.core.object;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;

@@ -1,6 +1,6 @@
 package io.craton.hsm.core.usage;
 
-import io.craton.hsm.core.audit.Caller;
+import io.craton.hsm.core.id.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 

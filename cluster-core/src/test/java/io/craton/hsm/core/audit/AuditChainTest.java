@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.Caller;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;

@@ -3,8 +3,6 @@ package io.craton.hsm.core.mechanism;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Golden;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.NamedCurve;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;

@@ -7,6 +7,8 @@ import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
+import io.craton.hsm.raft.election.Followers;
+import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.membership.GroupMembers;
 import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.membership.MembershipStep;

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.raft.election.SharedHeartbeat;
 import java.time.Duration;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;

@@ -18,7 +18,7 @@ final class IdleLimit {
 
     /**
      * How long all members must have responded before the long limit applies. A replica that lost its disk needs entries
-     * after {@link Recoveries#settling}; if it is later than this, it waits for the long limit.
+     * after {@code Recoveries.settling}; if it is later than this, it waits for the long limit.
      */
     static final Duration SETTLING = Duration.ofSeconds(20);
 

@@ -1,5 +1,12 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.raft.election.ElectionTimeouts;
+import io.craton.hsm.raft.election.Followers;
+import io.craton.hsm.raft.election.HeartbeatCover;
+import io.craton.hsm.raft.election.LeaderHeartbeats;
+import io.craton.hsm.raft.election.Recoveries;
+import io.craton.hsm.raft.election.SharedHeartbeat;
+import io.craton.hsm.raft.transport.OrderedAppends;
 import java.util.Objects;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;

@@ -2,6 +2,15 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import io.craton.hsm.core.tls.NodeCredential;
+import io.craton.hsm.raft.election.LeaderHeartbeats;
+import io.craton.hsm.raft.election.Recoveries;
+import io.craton.hsm.raft.election.SharedHeartbeat;
+import io.craton.hsm.raft.transport.CommitBound;
+import io.craton.hsm.raft.transport.PeerAdmission;
+import io.craton.hsm.raft.transport.ReadableEntries;
+import io.craton.hsm.raft.transport.RecoveringCalls;
+import io.craton.hsm.raft.transport.RefusableCall;
+import io.craton.hsm.raft.transport.TermService;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.StorageStatus;
+import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.membership.MembersListener;
 import io.craton.hsm.raft.membership.MembersTracker;
 import io.craton.hsm.raft.membership.MembershipChange;

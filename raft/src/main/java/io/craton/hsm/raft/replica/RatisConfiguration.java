@@ -1,7 +1,10 @@
 package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.raft.RaftSettings;
+import io.craton.hsm.raft.election.ElectionTimeouts;
 import io.craton.hsm.raft.storage.LogCheck;
+import io.craton.hsm.raft.transport.SingleMemberTransport;
+import io.craton.hsm.raft.transport.TermService;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.storage.PeerMemory;
+import io.craton.hsm.raft.transport.RefusableCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -4,7 +4,11 @@ import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
-import io.craton.hsm.raft.replica.SharedHeartbeat.Term;
+import io.craton.hsm.raft.election.ElectionTimeouts;
+import io.craton.hsm.raft.election.ElectionTimers;
+import io.craton.hsm.raft.election.HeartbeatCover;
+import io.craton.hsm.raft.election.SharedHeartbeat;
+import io.craton.hsm.raft.election.SharedHeartbeat.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +53,7 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
     private final PeerChannels channels;
     private final ElectionTimers timers;
 
-    /** By follower and group. Like {@link Followers}, it keeps the latest term. */
+    /** By follower and group. Like {@code Followers}, it keeps the latest term. */
     private final Map<String, Map<UUID, HeartbeatCover>> covers = new ConcurrentHashMap<>();
 
     /** By leader. */

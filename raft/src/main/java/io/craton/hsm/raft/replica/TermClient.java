@@ -3,6 +3,7 @@ package io.craton.hsm.raft.replica;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
+import io.craton.hsm.raft.transport.TermStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,13 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.raft.election.HeartbeatCover;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts what a {@link HeartbeatCover} asks of a leader. */
-final class CountedReplication implements HeartbeatCover.Replication {
-    final AtomicInteger answers = new AtomicInteger();
-    final AtomicInteger heartbeats = new AtomicInteger();
-    volatile boolean upToDate = true;
+public final class CountedReplication implements HeartbeatCover.Replication {
+    public final AtomicInteger answers = new AtomicInteger();
+    public final AtomicInteger heartbeats = new AtomicInteger();
+    public volatile boolean upToDate = true;
 
     @Override
     public boolean isUpToDate() {

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param change how it may change later (footnotes 8, 11 and 12, and section 4.1.3)
  * @param initial the default value; null if there is none, or it depends on other attributes
  */
-record AttributeRule(
+public record AttributeRule(
         Presence created,
         Presence generated,
         Change change,
         @Nullable AttributeValue initial) {
-    enum Presence {
+    public enum Presence {
         REQUIRED,
         OPTIONAL,
         FORBIDDEN

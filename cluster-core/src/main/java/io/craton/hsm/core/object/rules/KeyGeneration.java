@@ -5,16 +5,16 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeySizes;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
+import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule.Occasion;
 import io.craton.hsm.core.object.rules.KeyPairAttributes.Wanted;
@@ -22,7 +22,7 @@ import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.util.Optional;
 
 /** Templates of C_GenerateKey and C_GenerateKeyPair (PKCS#11 3.2, section 5.18). */
-final class KeyGeneration {
+public final class KeyGeneration {
     /** RSA key sizes are multiples of this: 2048, 3072 and 4096 bits, which every backend supports. */
     private static final int RSA_STEP_BITS = 1024;
 
@@ -30,13 +30,13 @@ final class KeyGeneration {
      * FIPS 186-5, section 5.1: the public exponent is between 2^16 and 2^256. If a backend rejects one, the next
      * backend is used.
      */
-    static final int MIN_EXPONENT_BITS = 17;
+    public static final int MIN_EXPONENT_BITS = 17;
 
     static final int MAX_EXPONENT_BITS = 256;
 
     private KeyGeneration() {}
 
-    static Outcome<Attributes> secretKey(Mechanism mechanism, Template template) {
+    public static Outcome<Attributes> secretKey(Mechanism mechanism, Template template) {
         Optional<KeyType> keyType = mechanism.keyType();
         if (!mechanism.does(Operation.GENERATE) || keyType.isEmpty() || mechanism.parameters() != Kind.NONE) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
@@ -68,7 +68,8 @@ final class KeyGeneration {
                         : Outcome.refused(Fault.KEY_SIZE_RANGE));
     }
 
-    static Outcome<KeyPairAttributes> keyPair(Mechanism mechanism, Template publicTemplate, Template privateTemplate) {
+    public static Outcome<KeyPairAttributes> keyPair(
+            Mechanism mechanism, Template publicTemplate, Template privateTemplate) {
         Optional<KeyType> keyType = mechanism.keyType();
         if (!mechanism.does(Operation.GENERATE_KEY_PAIR) || keyType.isEmpty()) {
             return Outcome.refused(Fault.MECHANISM_INVALID);

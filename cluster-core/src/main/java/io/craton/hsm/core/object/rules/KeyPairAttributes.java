@@ -1,8 +1,8 @@
 package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 
 /**
@@ -20,7 +20,7 @@ public record KeyPairAttributes(Attributes publicKey, Attributes privateKey, Wan
          */
         record Rsa(int modulusBits, Octets publicExponent) implements Wanted {}
 
-        /** @param ecParams the DER-encoded identifier of a {@link io.craton.hsm.core.object.NamedCurve} */
+        /** @param ecParams the DER-encoded identifier of a {@link io.craton.hsm.core.mechanism.NamedCurve} */
         record Ec(Octets ecParams) implements Wanted {}
 
         record Octet(ParameterSet set) implements Wanted {}

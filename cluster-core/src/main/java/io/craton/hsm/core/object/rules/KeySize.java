@@ -1,10 +1,10 @@
 package io.craton.hsm.core.object.rules;
 
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.NamedCurve;
 import java.util.OptionalInt;
 
 /** The size of a key in the unit PKCS#11 counts its type in: bits for RSA and curves, bytes for the others. Stateful keys have none, which is 0. */

@@ -15,10 +15,10 @@ import static io.craton.hsm.core.object.rules.AttributeRule.fixed;
 import static io.craton.hsm.core.object.rules.AttributeRule.optional;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The attribute tables of the standard: for each kind of object (a class, and for keys a key type) every attribute it can have, with its
  * {@link AttributeRule}.
  */
-final class ObjectSchema {
+public final class ObjectSchema {
     private static final AttributeValue YES = AttributeValue.of(true);
     private static final AttributeValue NO = AttributeValue.of(false);
     private static final AttributeValue EMPTY = AttributeValue.of(Octets.EMPTY);
@@ -161,7 +161,7 @@ final class ObjectSchema {
      *
      * @throws IllegalArgumentException if these are not the attributes of an object
      */
-    static ObjectSchema of(Attributes object) {
+    public static ObjectSchema of(Attributes object) {
         return find(object)
                 .orElseThrow(() -> new IllegalArgumentException("not the attributes of an object: " + object));
     }
@@ -174,7 +174,7 @@ final class ObjectSchema {
         return Collections.unmodifiableMap(rules);
     }
 
-    Optional<AttributeRule> rule(AttributeType type) {
+    public Optional<AttributeRule> rule(AttributeType type) {
         return Optional.ofNullable(rules.get(type));
     }
 

@@ -2,10 +2,10 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.secret.Secret;
 import java.util.Map;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.craton.hsm.core.object.rules;
 
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
 /** Derives the attributes of a public key from its private key. */
-final class PublicHalf {
+public final class PublicHalf {
     private static final List<AttributeType> SHARED = List.of(
             AttributeType.MODULUS,
             AttributeType.PUBLIC_EXPONENT,
@@ -21,7 +21,7 @@ final class PublicHalf {
     private PublicHalf() {}
 
     /** All attributes that a backend computes for the pair. */
-    static Attributes factsOf(Attributes privateKey) {
+    public static Attributes factsOf(Attributes privateKey) {
         if (privateKey.keyType().filter(KeyType::isStateful).isPresent()) {
             return StatefulPublicKey.of(privateKey).orElseThrow().facts();
         }

@@ -1,10 +1,10 @@
 package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.NamedCurve;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.NamedCurve;
-import io.craton.hsm.core.object.ParameterSet;
 import java.util.Optional;
 
 /**

@@ -2,9 +2,9 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.KeyPairAttributes.Wanted;
 import io.craton.hsm.core.object.stateful.StatefulPublicKey;

@@ -3,11 +3,11 @@ package io.craton.hsm.core.object.rules;
 import io.craton.hsm.core.Octets;
 
 /** Big integers as PKCS#11 writes them: unsigned, most significant byte first, leading zeros allowed (section 4). */
-final class UnsignedIntegers {
+public final class UnsignedIntegers {
     private UnsignedIntegers() {}
 
     /** Without leading zeros; zero is the empty string. */
-    static Octets stripped(Octets value) {
+    public static Octets stripped(Octets value) {
         int zeros = 0;
         while (zeros < value.length() && value.at(zeros) == 0) {
             zeros++;
@@ -16,7 +16,7 @@ final class UnsignedIntegers {
     }
 
     /** The length in bits; 0 for zero. */
-    static int bitLength(Octets value) {
+    public static int bitLength(Octets value) {
         Octets stripped = stripped(value);
         if (stripped.isEmpty()) {
             return 0;

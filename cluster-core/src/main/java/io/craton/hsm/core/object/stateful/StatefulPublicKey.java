@@ -1,9 +1,9 @@
 package io.craton.hsm.core.object.stateful;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.craton.hsm.core.object.stateful;
 
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.craton.hsm.core.object.rules;
 import static io.craton.hsm.core.object.rules.Samples.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.Samples.Kind;

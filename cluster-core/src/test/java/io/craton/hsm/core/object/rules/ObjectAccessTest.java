@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.object.rules.Samples.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;

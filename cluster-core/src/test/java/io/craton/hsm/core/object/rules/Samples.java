@@ -2,12 +2,12 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.NamedCurve;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;

@@ -11,7 +11,7 @@ import io.craton.hsm.actors.admin.NodeDescription.Levels;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
 import io.craton.hsm.actors.admin.NodeDescription.SelfTest;
 import io.craton.hsm.actors.admin.NodeFacts;
-import io.craton.hsm.actors.admin.OperationUse;
+import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.BuildLevel;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.admin;
 
-import io.craton.hsm.actors.admin.OperationUse;
+import io.craton.hsm.actors.view.OperationUse;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;

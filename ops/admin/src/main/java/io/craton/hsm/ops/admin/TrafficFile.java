@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.admin;
 
-import io.craton.hsm.actors.admin.OperationUse;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.formats.file.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,7 @@
 package io.craton.hsm.ops.grpc;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.NodeAccess;
-import io.craton.hsm.ops.audit.Search;
+import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.ops.grpc.v1.AuditGrpc;
 import io.craton.hsm.ops.grpc.v1.Entry;
 import io.craton.hsm.ops.grpc.v1.FollowRequest;
@@ -11,6 +10,7 @@ import io.craton.hsm.ops.grpc.v1.SearchRequest;
 import io.craton.hsm.ops.grpc.v1.Tree;
 import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
 import io.craton.hsm.ops.http.SessionGate;
+import io.craton.hsm.ops.route.NodeAccess;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Map;

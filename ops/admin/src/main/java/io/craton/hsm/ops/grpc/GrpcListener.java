@@ -2,12 +2,12 @@ package io.craton.hsm.ops.grpc;
 
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RenewableTls;
-import io.craton.hsm.ops.api.NodeAccess;
-import io.craton.hsm.ops.api.Route;
 import io.craton.hsm.ops.audit.OperatorTrail;
-import io.craton.hsm.ops.http.ListenerSettings;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
+import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Server;

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.grpc;
 
-import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.grpc.v1.AuditGrpc;
 import io.craton.hsm.ops.grpc.v1.ClusterGrpc;
+import io.craton.hsm.ops.route.NodeAccess;
 import io.grpc.BindableService;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;

@@ -2,10 +2,10 @@ package io.craton.hsm.ops.grpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Cursor;
 import io.craton.hsm.ops.grpc.v1.Entry;
 import io.craton.hsm.ops.grpc.v1.SearchRequest;
 import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
+import io.craton.hsm.ops.route.Cursor;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Map;

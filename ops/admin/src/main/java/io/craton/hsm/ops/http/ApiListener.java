@@ -1,8 +1,11 @@
 package io.craton.hsm.ops.http;
 
-import io.craton.hsm.ops.api.ProblemKind;
-import io.craton.hsm.ops.api.Route;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.listener.HttpsServer;
+import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.ops.listener.SecurityHeaders;
+import io.craton.hsm.ops.route.Route;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;

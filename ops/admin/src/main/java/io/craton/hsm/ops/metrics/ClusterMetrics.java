@@ -9,14 +9,14 @@ import static io.craton.hsm.ops.metrics.Metric.text;
 import static io.craton.hsm.ops.metrics.MetricGroup.group;
 import static java.util.stream.Collectors.toMap;
 
-import io.craton.hsm.actors.TokenView.PinStanding;
 import io.craton.hsm.actors.admin.NodeDescription;
-import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.api.ClusterView;
 import io.craton.hsm.ops.metrics.Metric.Unit;
 import io.craton.hsm.ops.metrics.MetricGroup.Instance;
 import io.craton.hsm.ops.metrics.MetricGroup.Label;
+import io.craton.hsm.ops.route.cluster.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.metrics;
 
-import io.craton.hsm.actors.admin.OperationUse;
+import io.craton.hsm.actors.view.OperationUse;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.metrics;
 
-import io.craton.hsm.actors.admin.OperationUse;
-import io.craton.hsm.ops.api.Route.Text;
+import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.ops.metrics.MetricGroup.Instance;
 import io.craton.hsm.ops.metrics.MetricGroup.Label;
+import io.craton.hsm.ops.route.Route.Text;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.metrics;
 
-import io.craton.hsm.ops.api.NodeAccess;
 import io.craton.hsm.ops.operators.SignInCount;
+import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.Supplier;

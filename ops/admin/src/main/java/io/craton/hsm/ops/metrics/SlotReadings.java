@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.metrics;
 
-import io.craton.hsm.actors.TokenSlots;
 import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.actors.admin.TokenDescription;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.api.NodeAccess;
+import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

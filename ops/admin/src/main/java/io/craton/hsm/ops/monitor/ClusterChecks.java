@@ -4,11 +4,11 @@ import static io.craton.hsm.ops.monitor.Finding.shared;
 
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.SharedAlerts;
-import io.craton.hsm.ops.api.ClusterView;
-import io.craton.hsm.ops.api.ClusterView.Member;
-import io.craton.hsm.ops.api.ClusterView.Node;
-import io.craton.hsm.ops.api.ClusterView.Replica;
 import io.craton.hsm.ops.audit.AuditProblem;
+import io.craton.hsm.ops.route.cluster.ClusterView;
+import io.craton.hsm.ops.route.cluster.ClusterView.Member;
+import io.craton.hsm.ops.route.cluster.ClusterView.Node;
+import io.craton.hsm.ops.route.cluster.ClusterView.Replica;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

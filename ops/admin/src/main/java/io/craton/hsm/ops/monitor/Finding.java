@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.core.audit.Printable;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertKind;
 

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.actors.TokenSlots;
-import io.craton.hsm.actors.TokenView;
-import io.craton.hsm.actors.TokenView.PinStanding;
 import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.actors.admin.TokenDetails;
-import io.craton.hsm.actors.admin.TokenDetails.PinStatus;
+import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.actors.view.TokenDetails.PinStatus;
+import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.limit.LimitWarnings;

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.actors.TokenSlots;
-import io.craton.hsm.actors.admin.DueRotation;
-import io.craton.hsm.actors.admin.KeySummary;
-import io.craton.hsm.actors.edge.RotationService;
-import io.craton.hsm.actors.edge.RotationService.Reply;
-import io.craton.hsm.actors.token.TokenReply;
+import io.craton.hsm.actors.edge.object.RotationService;
+import io.craton.hsm.actors.edge.object.RotationService.Reply;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.view.DueRotation;
+import io.craton.hsm.actors.view.KeySummary;
+import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
@@ -14,8 +14,8 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.ops.alerts.AlertKind;
-import io.craton.hsm.ops.api.FaultText;
 import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.route.FaultText;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.formats.file.CheckedFile;
 import io.craton.hsm.ops.alerts.AlertKind;
-import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.raft.StorageStatus;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.craton.hsm.auth.settings.OperatorSettings.Replaced;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.ops.keyring.AgreedJournal;
+import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -15,7 +15,7 @@ import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.keyring.AgreedJournal;
+import io.craton.hsm.ops.members.AgreedJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.operators;
 
-import io.craton.hsm.core.audit.Printable;
+import io.craton.hsm.core.Printable;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.formats.file.CheckedFile;
 import io.craton.hsm.ops.alerts.AlertKind;
-import io.craton.hsm.ops.files.CheckedFile;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.StorageStatus;
 import java.io.IOException;

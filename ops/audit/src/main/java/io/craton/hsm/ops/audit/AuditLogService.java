@@ -3,7 +3,7 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
-import io.craton.hsm.ops.audit.query.ClusterLogs;
+import io.craton.hsm.formats.log.AuditFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

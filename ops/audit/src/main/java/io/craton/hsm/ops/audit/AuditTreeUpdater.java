@@ -12,6 +12,10 @@ import io.craton.hsm.core.audit.AuditTreeCodec;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.NoteSigner;
+import io.craton.hsm.formats.log.AuditFiles;
+import io.craton.hsm.formats.log.AuditLogException;
+import io.craton.hsm.formats.log.Batch;
+import io.craton.hsm.formats.log.LogReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -261,7 +265,7 @@ public final class AuditTreeUpdater implements AutoCloseable {
     }
 
     /** Why this node is not updating the tree; empty if it is. */
-    String alarm() {
+    public String alarm() {
         return alarm;
     }
 

@@ -2,20 +2,20 @@ package io.craton.hsm.ops.audit;
 
 import static io.craton.hsm.core.audit.Act.detail;
 
-import io.craton.hsm.actors.ApplicationTicket;
-import io.craton.hsm.actors.AttributeAnswer;
-import io.craton.hsm.actors.Call;
-import io.craton.hsm.actors.ForwardingHsm;
-import io.craton.hsm.actors.HsmRequest;
-import io.craton.hsm.actors.HsmService;
-import io.craton.hsm.actors.OperationSpec;
-import io.craton.hsm.actors.Peer;
 import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
+import io.craton.hsm.core.hsm.ApplicationTicket;
+import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;

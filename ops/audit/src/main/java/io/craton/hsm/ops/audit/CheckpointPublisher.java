@@ -43,7 +43,7 @@ public final class CheckpointPublisher implements AutoCloseable {
     private boolean isFailing;
 
     /** @param latest the latest checkpoint; empty if there is none yet */
-    CheckpointPublisher(Target target, Supplier<Optional<Checkpoint.Signed>> latest) {
+    public CheckpointPublisher(Target target, Supplier<Optional<Checkpoint.Signed>> latest) {
         this.target = target;
         this.latest = latest;
     }
@@ -56,7 +56,7 @@ public final class CheckpointPublisher implements AutoCloseable {
         return publisher;
     }
 
-    void step() {
+    public void step() {
         Optional<Checkpoint.Signed> now = latest.get();
         if (now.isEmpty() || now.equals(published)) {
             return;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.audit;
 
-import io.craton.hsm.ops.files.CheckedFile;
+import io.craton.hsm.formats.file.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

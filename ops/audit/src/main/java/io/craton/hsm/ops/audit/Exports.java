@@ -2,6 +2,8 @@ package io.craton.hsm.ops.audit;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.MerkleHash;
+import io.craton.hsm.formats.log.AuditLogException;
+import io.craton.hsm.formats.log.LogReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

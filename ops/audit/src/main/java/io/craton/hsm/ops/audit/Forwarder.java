@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.audit;
 
 import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.formats.log.AuditLogException;
+import io.craton.hsm.formats.log.LogReader;
 import io.craton.hsm.ops.audit.Destination.Connection;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package io.craton.hsm.ops.audit;
 
-import io.craton.hsm.actors.ApplicationTicket;
-import io.craton.hsm.actors.Call;
-import io.craton.hsm.actors.ForwardingHsm;
-import io.craton.hsm.actors.HsmRequest;
-import io.craton.hsm.actors.HsmService;
-import io.craton.hsm.actors.Peer;
-import io.craton.hsm.actors.TokenView;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.ApplicationTicket;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.audit.query.ProcessNames;
+import io.craton.hsm.formats.query.ProcessNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;

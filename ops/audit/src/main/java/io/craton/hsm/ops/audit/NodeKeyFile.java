@@ -3,8 +3,9 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.core.audit.NoteSigner;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import io.craton.hsm.ops.files.CheckedFile;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.formats.file.CheckedFile;
+import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.formats.log.AuditLogException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * The file with a node's audit signing key, which never leaves the node. It holds the public key in text form, followed
  * by the private key (PKCS#8).
  */
-final class NodeKeyFile {
+public final class NodeKeyFile {
     private static final int LINES = 2;
     private static final Logger LOG = LoggerFactory.getLogger(NodeKeyFile.class);
 
@@ -34,7 +35,7 @@ final class NodeKeyFile {
      *
      * @param origin identifies the cluster
      */
-    static NoteSigner open(Path file, String origin, String node) throws IOException, AuditLogException {
+    public static NoteSigner open(Path file, String origin, String node) throws IOException, AuditLogException {
         if (!Files.exists(file)) {
             return make(file, origin + "/" + node);
         }

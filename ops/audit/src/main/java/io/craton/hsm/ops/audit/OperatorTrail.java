@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.audit;
 
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
-import io.craton.hsm.core.audit.Printable;
 import io.craton.hsm.core.id.SlotId;
 import java.time.Clock;
 import java.time.Duration;

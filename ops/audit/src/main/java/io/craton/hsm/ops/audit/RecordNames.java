@@ -1,14 +1,14 @@
 package io.craton.hsm.ops.audit;
 
-import io.craton.hsm.actors.Call;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.ops.audit.format.AuditRecord;
+import io.craton.hsm.formats.record.AuditRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.audit;
 
-import io.craton.hsm.actors.Call;
-import io.craton.hsm.actors.Peer;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
@@ -9,6 +7,8 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.lifecycle.KeyState;
 import java.time.Clock;

@@ -3,6 +3,8 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.formats.log.Lines;
+import io.craton.hsm.formats.log.SegmentFiles;
 import io.craton.hsm.ops.audit.RetentionPolicy.WhenFull;
 import java.io.IOException;
 import java.nio.file.Files;

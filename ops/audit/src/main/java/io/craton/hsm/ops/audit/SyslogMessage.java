@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.audit;
 
 import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.formats.log.TreeLine;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** A node's audit log: writing, forwarding, retention, the cluster's audit tree and verification. */
+/** Writes and forwards the audit log of this node. */
 @NullMarked
 package io.craton.hsm.ops.audit;
 

@@ -8,6 +8,9 @@ import io.craton.hsm.core.audit.AuditTreeCodec;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.core.audit.NoteSigner;
+import io.craton.hsm.formats.log.AuditLogException;
+import io.craton.hsm.formats.log.LogReader;
+import io.craton.hsm.formats.log.Verification;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -21,9 +24,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The audit logs of three nodes that share a tree, with no network and a simulated clock. */
-final class AuditCluster implements AutoCloseable {
+public final class AuditCluster implements AutoCloseable {
     /** A running node. */
-    record Node(AuditLog log, AuditTreeUpdater keeper, NoteSigner signer) {}
+    public record Node(AuditLog log, AuditTreeUpdater keeper, NoteSigner signer) {}
 
     private final Path home;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
@@ -47,18 +50,18 @@ final class AuditCluster implements AutoCloseable {
         }
     };
 
-    AuditCluster(Path home) throws IOException, AuditLogException {
+    public AuditCluster(Path home) throws IOException, AuditLogException {
         this.home = home;
         for (String node : List.of("n1", "n2", "n3")) {
             start(node);
         }
     }
 
-    Path directory(String node) {
+    public Path directory(String node) {
         return home.resolve(node);
     }
 
-    void start(String node) throws IOException, AuditLogException {
+    public void start(String node) throws IOException, AuditLogException {
         AuditLog log = AuditLog.open(directory(node), node, clock);
         NoteSigner signer = NodeKeyFile.open(home.resolve(node + ".key"), "craton-hsm/demo", node);
         AuditTreeUpdater keeper = new AuditTreeUpdater(
@@ -72,26 +75,26 @@ final class AuditCluster implements AutoCloseable {
         nodes.put(node, new Node(log, keeper, signer));
     }
 
-    void stop(String node) throws IOException {
+    public void stop(String node) throws IOException {
         Node stopped = node(node);
         nodes.remove(node);
         stopped.log().close();
         stopped.keeper().close();
     }
 
-    Node node(String name) {
+    public Node node(String name) {
         return Objects.requireNonNull(nodes.get(name), name);
     }
 
     /** Writes a record. */
-    void write(String node, String what) {
+    public void write(String node, String what) {
         if (!node(node).log().write(new AuditEntry(now, Actor.Itself.NODE, Act.of(what), AuditEntry.SUCCESS, ""))) {
             throw new IllegalStateException("not on record");
         }
     }
 
     /** Runs steps on every node, one simulated second apart. */
-    void run(int steps) throws IOException, AuditLogException {
+    public void run(int steps) throws IOException, AuditLogException {
         for (int i = 0; i < steps; i++) {
             for (Node node : nodes.values()) {
                 for (AuditTreeEvent event : node.keeper().next(tree)) {
@@ -103,32 +106,32 @@ final class AuditCluster implements AutoCloseable {
         }
     }
 
-    void pass(Duration time) {
+    public void pass(Duration time) {
         now = now.plus(time);
     }
 
-    void renew(String node) {
+    public void renew(String node) {
         tree = tree.after(new AuditTreeEvent.Renewed(node));
     }
 
-    Instant now() {
+    public Instant now() {
         return now;
     }
 
-    AuditTree tree() {
+    public AuditTree tree() {
         return tree;
     }
 
-    String broken(String node) {
+    public String broken(String node) {
         return tree.log(node).orElseThrow().broken();
     }
 
-    List<NoteKey> keys() {
+    public List<NoteKey> keys() {
         return tree.logs().values().stream().map(AuditTree.NodeLog::key).toList();
     }
 
     /** The findings of an offline verification of the nodes' files. */
-    List<String> findings() throws IOException {
+    public List<String> findings() throws IOException {
         Verification.Result result =
                 new Verification(keys(), _ -> {}).check(List.of(directory("n1"), directory("n2"), directory("n3")));
         return result.findings().stream().map(Object::toString).toList();

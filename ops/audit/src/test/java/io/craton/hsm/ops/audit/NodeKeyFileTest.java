@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.formats.log.AuditLogException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.formats.log.Segment;
+import io.craton.hsm.formats.log.SegmentFiles;
 import io.craton.hsm.ops.audit.RetentionPolicy.WhenFull;
 import java.io.IOException;
 import java.io.RandomAccessFile;

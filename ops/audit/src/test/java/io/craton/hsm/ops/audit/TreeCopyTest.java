@@ -3,6 +3,7 @@ package io.craton.hsm.ops.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.AuditTree;
+import io.craton.hsm.formats.log.SegmentFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

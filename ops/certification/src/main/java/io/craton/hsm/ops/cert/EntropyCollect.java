@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cert;
 
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.crypto.random.TestableEntropy;
-import io.craton.hsm.ops.files.PrivateFile;
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;

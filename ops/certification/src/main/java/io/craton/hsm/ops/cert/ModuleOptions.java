@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cert;
 
-import io.craton.hsm.crypto.CryptoStartException;
 import io.craton.hsm.crypto.TestableModule;
+import io.craton.hsm.crypto.backend.CryptoStartException;
 import io.craton.hsm.ops.cert.subject.PlainModule;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.nio.file.Path;

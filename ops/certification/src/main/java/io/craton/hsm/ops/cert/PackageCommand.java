@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cert;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.cert.evidence.BuildRecord;
 import io.craton.hsm.ops.cert.evidence.ComponentList;
 import io.craton.hsm.ops.cert.evidence.Coverage;
@@ -11,7 +12,6 @@ import io.craton.hsm.ops.cert.evidence.StateReport;
 import io.craton.hsm.ops.cert.evidence.Submission;
 import io.craton.hsm.ops.cert.evidence.Validation;
 import io.craton.hsm.ops.cert.policy.SecurityPolicy;
-import io.craton.hsm.ops.files.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;

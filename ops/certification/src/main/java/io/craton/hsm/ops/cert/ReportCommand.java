@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cert;
 
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.cert.evidence.Validation;
-import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.cert;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.ops.cert.build.BuildComparison;
 import io.craton.hsm.ops.cert.build.BuildComparison.Artefact;
 import io.craton.hsm.ops.cert.build.CleanBuild;
-import io.craton.hsm.ops.files.Directories;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

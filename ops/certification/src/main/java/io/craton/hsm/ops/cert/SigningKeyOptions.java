@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cert;
 
 import io.craton.hsm.crypto.integrity.SigningKey;
-import io.craton.hsm.ops.cli.CliException;
-import io.craton.hsm.ops.cli.SecretSource;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.config.FileChecks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -170,8 +170,8 @@ class CertCliTest {
     private Path builtRepository() throws IOException {
         Path repository = directory.resolve("repository");
         Files.createDirectories(repository.resolve("ops/node/target/lib"));
-        Files.createDirectories(repository.resolve("pkcs11-gateway/target/native"));
-        Files.createDirectories(repository.resolve("crypto-backend/target/backends/bc"));
+        Files.createDirectories(repository.resolve("pkcs11-gateway/client/target/native"));
+        Files.createDirectories(repository.resolve("crypto-backend/module/target/backends/bc"));
         try (JarOutputStream jar = new JarOutputStream(
                 Files.newOutputStream(repository.resolve("ops/node/target/ops-node-1.jar")), new Manifest())) {
             jar.finish();
@@ -184,9 +184,9 @@ class CertCliTest {
                 repository.resolve("ops/node/target/ops-node-1.jar"),
                 repository.resolve("ops/node/target/lib/crypto-backend-1.jar"));
         Files.writeString(
-                repository.resolve("pkcs11-gateway/target/native/libcraton_hsm.so"),
+                repository.resolve("pkcs11-gateway/client/target/native/libcraton_hsm.so"),
                 "linked with OpenSSL 3.0.19 27 Jan 2026");
-        Files.writeString(repository.resolve("crypto-backend/target/backends/bc/provider.jar"), "provider");
+        Files.writeString(repository.resolve("crypto-backend/module/target/backends/bc/provider.jar"), "provider");
         return repository;
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** One module of each kind for all tests of a process. They are never closed. */
 public final class TestableModules {
-    private static final Path BACKENDS = Repository.resolve("crypto-backend/target/backends");
+    private static final Path BACKENDS = Repository.resolve("crypto-backend/module/target/backends");
 
     private static final Map<TestableModule.Subject, PlainModule> OPENED = new EnumMap<>(TestableModule.Subject.class);
 

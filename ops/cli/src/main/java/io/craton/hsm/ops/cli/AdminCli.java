@@ -1,6 +1,36 @@
 package io.craton.hsm.ops.cli;
 
-import io.craton.hsm.ops.cli.ConnectionSettings.Key;
+import io.craton.hsm.ops.cli.application.ApplicationCommands;
+import io.craton.hsm.ops.cli.application.SessionCommands;
+import io.craton.hsm.ops.cli.audit.AuditCommands;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
+import io.craton.hsm.ops.cli.client.ConnectionSettings.Key;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.cluster.AlertsCommand;
+import io.craton.hsm.ops.cli.cluster.BackupCommands;
+import io.craton.hsm.ops.cli.cluster.CeremonyCommands;
+import io.craton.hsm.ops.cli.cluster.ClusterCommands;
+import io.craton.hsm.ops.cli.cluster.FipsCommands;
+import io.craton.hsm.ops.cli.cluster.LogCommands;
+import io.craton.hsm.ops.cli.cluster.MechanismCommands;
+import io.craton.hsm.ops.cli.cluster.NodeCommands;
+import io.craton.hsm.ops.cli.cluster.OverviewCommand;
+import io.craton.hsm.ops.cli.cluster.SupportBundleCommand;
+import io.craton.hsm.ops.cli.cluster.UnsealCommand;
+import io.craton.hsm.ops.cli.command.GlobalOptions;
+import io.craton.hsm.ops.cli.command.OutputFormat;
+import io.craton.hsm.ops.cli.key.AttestCommands;
+import io.craton.hsm.ops.cli.key.ImportCommands;
+import io.craton.hsm.ops.cli.key.KeyCommands;
+import io.craton.hsm.ops.cli.key.ObjectCommands;
+import io.craton.hsm.ops.cli.key.TransferCommands;
+import io.craton.hsm.ops.cli.operator.ApprovalCommands;
+import io.craton.hsm.ops.cli.operator.LoginCommand;
+import io.craton.hsm.ops.cli.operator.LogoutCommand;
+import io.craton.hsm.ops.cli.operator.OperatorCommands;
+import io.craton.hsm.ops.cli.token.PinCommands;
+import io.craton.hsm.ops.cli.token.TokenCommands;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.program.UnknownCommand;
@@ -148,7 +178,7 @@ public final class AdminCli implements GlobalOptions {
      * run. An option value that equals a command name builds that command too, which is harmless. All commands are
      * built if none is named, or for help, version and completion.
      */
-    static CommandLine commandLine(List<String> arguments) {
+    public static CommandLine commandLine(List<String> arguments) {
         AdminCli options = new AdminCli();
         CommandLine line = new CommandLine(options);
         boolean all = arguments.stream().anyMatch(NEED_ALL_COMMANDS::contains)
@@ -185,7 +215,7 @@ public final class AdminCli implements GlobalOptions {
     }
 
     /** If the operator lacks a permission, says which credentials were used and how to use others. */
-    String adviceOnDenial(Exception failure) {
+    public String adviceOnDenial(Exception failure) {
         if (!(failure instanceof CliException refused && refused.hasKind("not-allowed"))) {
             return "";
         }

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli;
 
-import io.craton.hsm.ops.files.Directories;
+import io.craton.hsm.formats.file.Directories;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,7 +5,8 @@ import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.Extensions;
-import io.craton.hsm.ops.cli.ConnectionSettings.ClientKey;
+import io.craton.hsm.ops.cli.certificate.LocalIssuer;
+import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -17,8 +18,8 @@ import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
 /** Throwaway certificates for {@link AdminTraining}. Nothing but the training trusts them. */
-final class TrainingCertificates {
-    static final String AUTHORITY = "ca.pem";
+public final class TrainingCertificates {
+    public static final String AUTHORITY = "ca.pem";
 
     /** The DNS name n1 and the address 127.0.0.1. */
     private static final Octets NAMES = Octets.ofHex("300a82026e3187047f000001");
@@ -28,7 +29,7 @@ final class TrainingCertificates {
     private TrainingCertificates() {}
 
     /** Writes the {@link #AUTHORITY}, and a certificate and key that serve as both server and client. */
-    static ClientKey write(Path directory) throws IOException, GeneralSecurityException {
+    public static ClientKey write(Path directory) throws IOException, GeneralSecurityException {
         KeyPair authority = LocalIssuer.newKeyPair();
         KeyPair holder = LocalIssuer.newKeyPair();
         byte[] root = certificate(

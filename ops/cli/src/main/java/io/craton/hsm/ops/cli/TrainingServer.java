@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli;
 
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +21,7 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Imitates a node for {@link AdminTraining}: answers every request on a loopback port with the same cluster status. */
-final class TrainingServer implements AutoCloseable {
+public final class TrainingServer implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
 
     private static final String LENGTH = "Content-Length: ";
@@ -40,12 +41,13 @@ final class TrainingServer implements AutoCloseable {
     private final Function<List<String>, String> responses;
 
     /** @param key of the server, which accepts only clients with a certificate of the same {@code authority} */
-    TrainingServer(ConnectionSettings.ClientKey key, Path authority) throws IOException, GeneralSecurityException {
+    public TrainingServer(ConnectionSettings.ClientKey key, Path authority)
+            throws IOException, GeneralSecurityException {
         this(key, authority, _ -> response(""));
     }
 
     /** @param responses gives the text to send for the head of a request, after which the connection is closed */
-    TrainingServer(ConnectionSettings.ClientKey key, Path authority, Function<List<String>, String> responses)
+    public TrainingServer(ConnectionSettings.ClientKey key, Path authority, Function<List<String>, String> responses)
             throws IOException, GeneralSecurityException {
         this.responses = responses;
         KeyStore store = KeyStore.getInstance("JKS");
@@ -68,7 +70,7 @@ final class TrainingServer implements AutoCloseable {
         Thread.ofPlatform().daemon().start(this::serve);
     }
 
-    String endpoint() {
+    public String endpoint() {
         return "https://127.0.0.1:" + listener.getLocalPort();
     }
 
@@ -101,7 +103,7 @@ final class TrainingServer implements AutoCloseable {
     }
 
     /** @param headers further header lines, each with its line break */
-    static String response(String headers) {
+    public static String response(String headers) {
         return "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n" + headers + LENGTH
                 + STATUS.length() + "\r\n\r\n" + STATUS;
     }

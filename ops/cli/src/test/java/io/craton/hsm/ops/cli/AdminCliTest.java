@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.applications;
 
-import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
@@ -8,7 +7,10 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.agreed.RevisionActor;
 import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.auth.application.AdmissionControl;
+import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -20,8 +22,6 @@ import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.gateway.AdmissionControl;
-import io.craton.hsm.gateway.Application;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.applications;
 
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.auth.application.AdmissionControl;
+import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.core.application.ApplicationRegistry;
-import io.craton.hsm.gateway.AdmissionControl;
-import io.craton.hsm.gateway.AllowList;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.TreeMap;

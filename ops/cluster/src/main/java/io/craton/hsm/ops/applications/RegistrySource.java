@@ -1,9 +1,10 @@
 package io.craton.hsm.ops.applications;
 
-import io.craton.hsm.actors.Consensus;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.ApplicationCodec;
@@ -11,7 +12,6 @@ import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
-import io.craton.hsm.gateway.Application;
 import io.craton.hsm.raft.GroupId;
 import java.time.Clock;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.SmallRecord;
-import io.craton.hsm.ops.keyring.AgreedJournal;
+import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -11,7 +11,7 @@ import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.proto.BackupScheduleProto;
 import io.craton.hsm.ops.config.BackupSettings;
-import io.craton.hsm.ops.keyring.AgreedJournal;
+import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Duration;
 import java.util.List;
 

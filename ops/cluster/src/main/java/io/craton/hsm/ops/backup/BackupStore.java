@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.backup;
 
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.config.BackupSettings;
-import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

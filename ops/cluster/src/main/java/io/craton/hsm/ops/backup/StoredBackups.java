@@ -2,8 +2,8 @@ package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.ops.backup.BackupStore.Entry;
-import io.craton.hsm.ops.files.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.formats.file.Directories;
+import io.craton.hsm.formats.file.FileDigest;
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.config.BackupSettings;
-import io.craton.hsm.ops.files.Directories;
-import io.craton.hsm.ops.files.FileDigest;
-import io.craton.hsm.ops.files.PrivateFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.backup;
 
-import io.craton.hsm.actors.admin.WholeTokens;
-import io.craton.hsm.actors.wire.WireLimits;
+import io.craton.hsm.actors.message.WireLimits;
+import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.RestoreRecords;

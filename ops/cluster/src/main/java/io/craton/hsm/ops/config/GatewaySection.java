@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.config;
 
-import io.craton.hsm.actors.MinorityPolicy;
+import io.craton.hsm.actors.message.MinorityPolicy;
+import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.token.TokenLimits;
-import io.craton.hsm.gateway.Application;
-import io.craton.hsm.gateway.ApplicationLimits;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
 import io.craton.hsm.ops.config.NodeConfiguration.Tls;

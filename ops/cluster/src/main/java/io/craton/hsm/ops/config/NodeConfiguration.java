@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.config;
 
-import io.craton.hsm.actors.MinorityPolicy;
+import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
+import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.oidc.OidcSettings;
 import io.craton.hsm.auth.state.SessionTerms;
@@ -11,8 +13,6 @@ import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.BackendChoice;
-import io.craton.hsm.gateway.Application;
-import io.craton.hsm.gateway.ApplicationLimits;
 import io.craton.hsm.ops.audit.KeyUses;
 import io.craton.hsm.ops.audit.RetentionPolicy;
 import java.net.URI;
@@ -140,7 +140,7 @@ public record NodeConfiguration(
      *
      * @param minority which requests are served while the node cannot reach a majority
      * @param network the TLS listener for remote clients; empty if disabled
-     * @param applications the allowed applications; see {@link io.craton.hsm.gateway.AllowList}
+     * @param applications the allowed applications; see {@link io.craton.hsm.auth.application.AllowList}
      * @param limits the limits per application
      */
     public record Gateway(

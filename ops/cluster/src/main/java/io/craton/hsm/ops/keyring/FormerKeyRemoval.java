@@ -7,6 +7,7 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.ResealingService;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.ops.members.AgreedJournal;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
 import io.craton.hsm.raft.journal.JournalRouter;

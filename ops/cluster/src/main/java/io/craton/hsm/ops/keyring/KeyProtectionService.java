@@ -25,6 +25,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.unseal.MemberFile;
 import io.craton.hsm.ops.keyring.unseal.SealedPeers;
 import io.craton.hsm.ops.keyring.unseal.UnsealService;
+import io.craton.hsm.ops.members.AgreedJournal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

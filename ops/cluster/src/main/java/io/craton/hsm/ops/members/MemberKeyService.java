@@ -9,7 +9,6 @@ import io.craton.hsm.core.codec.MemberKeysCodec;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
-import io.craton.hsm.ops.keyring.AgreedJournal;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;

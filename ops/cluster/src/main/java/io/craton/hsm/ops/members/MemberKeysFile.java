@@ -3,7 +3,7 @@ package io.craton.hsm.ops.members;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.MemberKeysCodec;
 import io.craton.hsm.core.tls.MemberKeys;
-import io.craton.hsm.ops.files.CheckedFile;
+import io.craton.hsm.formats.file.CheckedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.upgrade;
 
 import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.core.feature.ClusterLevel;
-import io.craton.hsm.ops.files.CheckedFile;
+import io.craton.hsm.formats.file.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.id.SlotSet;
-import io.craton.hsm.gateway.Application;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
 import java.nio.file.Path;

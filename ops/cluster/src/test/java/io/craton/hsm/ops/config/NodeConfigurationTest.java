@@ -3,11 +3,11 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.craton.hsm.actors.MinorityPolicy;
+import io.craton.hsm.actors.message.MinorityPolicy;
+import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.crypto.BackendChoice;
-import io.craton.hsm.gateway.ApplicationLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

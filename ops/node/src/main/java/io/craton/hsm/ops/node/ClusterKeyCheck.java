@@ -2,7 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
-import io.craton.hsm.ops.files.CheckedFile;
+import io.craton.hsm.formats.file.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.files.PrivateFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

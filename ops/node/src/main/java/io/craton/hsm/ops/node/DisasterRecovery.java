@@ -2,12 +2,12 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
+import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.BackupFile;
 import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Member;
-import io.craton.hsm.ops.files.Directories;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.unseal.MemberFile;
 import io.craton.hsm.ops.node.restore.LaterChanges;

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.ops.backup.BackupName;
 import io.craton.hsm.ops.backup.BackupStore;
 import io.craton.hsm.ops.config.BackupSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

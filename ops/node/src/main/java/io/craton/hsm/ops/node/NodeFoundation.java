@@ -4,7 +4,7 @@ import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
-import io.craton.hsm.crypto.CryptoStartException;
+import io.craton.hsm.crypto.backend.CryptoStartException;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.config.Hosts;

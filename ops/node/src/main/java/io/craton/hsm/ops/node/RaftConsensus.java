@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.actors.Consensus;
+import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.ops.members.MembershipStability;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.LeadershipListener;

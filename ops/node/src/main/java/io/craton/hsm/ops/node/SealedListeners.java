@@ -2,8 +2,6 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.ops.admin.NodeCertificates;
-import io.craton.hsm.ops.api.Route;
-import io.craton.hsm.ops.api.SealedApi;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
@@ -14,6 +12,8 @@ import io.craton.hsm.ops.keyring.unseal.SealedNode;
 import io.craton.hsm.ops.keyring.unseal.SealedPeers;
 import io.craton.hsm.ops.keyring.unseal.UnsealListener;
 import io.craton.hsm.ops.keyring.unseal.UnsealService;
+import io.craton.hsm.ops.rest.SealedApi;
+import io.craton.hsm.ops.route.Route;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

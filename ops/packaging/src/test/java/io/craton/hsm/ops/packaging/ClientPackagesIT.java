@@ -33,7 +33,7 @@ class ClientPackagesIT {
     @BeforeAll
     static void startNode() throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "the other platforms are built on amd64");
-        Path module = Repository.resolve("pkcs11-gateway/target/native/libcraton_hsm.so");
+        Path module = Repository.resolve("pkcs11-gateway/client/target/native/libcraton_hsm.so");
         craton("home", "--module", module.toString(), "prepare", "1").succeeds();
         // Every process of the tests logs in.
         Files.writeString(
@@ -213,7 +213,7 @@ class ClientPackagesIT {
         String program = directory.resolve("sign_anywhere").toString();
         String source = Repository.resolve("ops/packaging/src/test/native/sign_anywhere.c")
                 .toString();
-        String headers = "-I" + Repository.resolve("pkcs11-gateway/target/generated-native");
+        String headers = "-I" + Repository.resolve("pkcs11-gateway/client/target/generated-native");
         Result.of(compiler, "-Wall", "-Werror", headers, "-o", program, source).succeeds();
 
         Stream<String> command = Stream.of(

@@ -43,7 +43,7 @@ class RuntimeModulesTest {
     void theRuntimeOfANodeHasEveryModuleThatItUses() throws IOException {
         List<String> modules = new ArrayList<>(referredToBy(List.of("node", "setup", "cli")));
         // One at a time, because they have packages of the same name.
-        try (Stream<Path> backends = Files.list(Repository.resolve("crypto-backend/target/backends"))) {
+        try (Stream<Path> backends = Files.list(Repository.resolve("crypto-backend/module/target/backends"))) {
             backends.forEach(backend -> modules.addAll(jdeps(List.of(backend + "/provider.jar"))));
         }
         verify("node", modules, LOADED_BY_NAME_IN_A_NODE);

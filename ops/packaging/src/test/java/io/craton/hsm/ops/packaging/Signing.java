@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An application that signs with {@code pkcs11-tool} and an RSA key in slot 0. */
-record Signing(RootFileSystem system, String module, String configuration, String pin) {
+public record Signing(RootFileSystem system, String module, String configuration, String pin) {
     private static final String MESSAGE = "signed by a packaged node";
 
     /** Uses the client package and the default configuration of {@code system}, and the PIN that setup wrote. */

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cert.build;
 
-import io.craton.hsm.ops.files.FileDigest;
+import io.craton.hsm.formats.file.FileDigest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cert.evidence;
 
-import io.craton.hsm.ops.files.FileDigest;
+import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record BuildRecord(String certificate, String version, String jdk, List<Entry> files) {
     private static final String PROGRAM = "ops/node/target";
     static final String PROVIDER = "provider.jar";
-    static final String LIBRARY = "pkcs11-gateway/target/native/libcraton_hsm.so";
+    static final String LIBRARY = "pkcs11-gateway/client/target/native/libcraton_hsm.so";
 
     public record Entry(String path, long bytes, String sha256) {}
 
@@ -47,7 +47,7 @@ public record BuildRecord(String certificate, String version, String jdk, List<E
 
     /** The backend directories, sorted by name. Each contains a {@link #PROVIDER}. */
     static List<Path> backends(Path repository) throws IOException {
-        try (Stream<Path> backends = Files.list(repository.resolve("crypto-backend/target/backends"))) {
+        try (Stream<Path> backends = Files.list(repository.resolve("crypto-backend/module/target/backends"))) {
             return backends.sorted().toList();
         }
     }

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cert.evidence;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.ops.files.FileDigest;
+import io.craton.hsm.formats.file.FileDigest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

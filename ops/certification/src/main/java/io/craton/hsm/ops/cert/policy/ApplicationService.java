@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * The services for applications, as listed in the security policy. A test checks that every request and method of
- * {@link io.craton.hsm.actors.HsmService} belongs to exactly one service.
+ * {@link io.craton.hsm.core.hsm.HsmService} belongs to exactly one service.
  */
 enum ApplicationService {
     SHOW_STATUS(

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.cert.policy;
 
 import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.ops.cert.policy.ModuleInformation.Parameter;
 import io.craton.hsm.ops.cert.policy.ModuleInformation.Passage;
 import io.craton.hsm.ops.cert.policy.ModuleInformation.Related;

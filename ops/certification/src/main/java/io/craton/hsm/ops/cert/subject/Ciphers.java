@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cert.subject;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.crypto.engine.UsableKey;
 import java.util.Arrays;
 import java.util.Optional;

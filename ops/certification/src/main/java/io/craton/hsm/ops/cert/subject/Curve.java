@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cert.subject;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.NamedCurve;
 import java.util.Arrays;
 import java.util.Optional;
 

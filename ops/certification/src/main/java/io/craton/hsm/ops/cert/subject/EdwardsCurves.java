@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cert.subject;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.key.GeneratedKeyPair;

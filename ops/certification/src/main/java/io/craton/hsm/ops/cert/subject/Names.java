@@ -4,7 +4,7 @@ import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
-import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

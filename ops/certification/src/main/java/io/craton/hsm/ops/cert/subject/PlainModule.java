@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.cert.subject;
 
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
@@ -32,7 +32,7 @@ public final class PlainModule implements AutoCloseable {
     }
 
     /**
-     * @throws io.craton.hsm.crypto.CryptoStartException if the backend cannot be loaded or fails a known-answer test
+     * @throws io.craton.hsm.crypto.backend.CryptoStartException if the backend cannot be loaded or fails a known-answer test
      */
     public static PlainModule open(TestableModule.Subject subject, Optional<Path> backendsDirectory) {
         return new PlainModule(TestableModule.open(subject, backendsDirectory), backendsDirectory);

@@ -2,14 +2,14 @@ package io.craton.hsm.ops.cert.subject;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismParameters.Hedge;
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.Encapsulation;
 import io.craton.hsm.crypto.TestableModule;

@@ -4,8 +4,8 @@ import static io.craton.hsm.ops.cert.vectors.Fields.hex;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.Hash;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.Names;
 import io.craton.hsm.ops.cert.subject.PlainModule;

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cert.vectors;
 import static io.craton.hsm.ops.cert.vectors.Fields.hex;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.ops.cert.subject.EdwardsCurves;
 import io.craton.hsm.ops.cert.subject.Names;
 import io.craton.hsm.ops.cert.subject.PlainModule;

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.cert.wrapper;
 
 import static io.craton.hsm.ops.cert.wrapper.Commands.flag;
 
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.ops.cert.subject.EdwardsCurves;
 import io.craton.hsm.ops.cert.subject.EdwardsCurves.Input;
 import io.craton.hsm.ops.cert.subject.Names;

@@ -3,8 +3,8 @@ package io.craton.hsm.ops.cert.wrapper;
 import static io.craton.hsm.ops.cert.wrapper.Commands.flag;
 import static io.craton.hsm.ops.cert.wrapper.Commands.joined;
 
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.Names;
 import io.craton.hsm.ops.cert.subject.PlainModule;

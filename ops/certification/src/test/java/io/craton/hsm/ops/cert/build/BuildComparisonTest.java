@@ -58,7 +58,7 @@ class BuildComparisonTest {
     void findsNothingInEqualBuilds() throws IOException {
         for (Path build : List.of(first, second)) {
             jar(build, new Entry("a", "1"));
-            write(build, "pkcs11-gateway/target/native/libcraton_hsm.so", "abc");
+            write(build, "pkcs11-gateway/client/target/native/libcraton_hsm.so", "abc");
         }
         write(first, "ops/node/target/classes/a", "no artefact");
         assertThat(BuildComparison.of(first, second))
@@ -96,8 +96,8 @@ class BuildComparisonTest {
 
     @Test
     void comparesOtherFilesByteByByte() throws IOException {
-        write(first, "pkcs11-gateway/target/native/craton-token", "abc");
-        write(second, "pkcs11-gateway/target/native/craton-token", "ab");
+        write(first, "pkcs11-gateway/client/target/native/craton-token", "abc");
+        write(second, "pkcs11-gateway/client/target/native/craton-token", "ab");
         write(first, "ops/node/target/classpath", "lib/a.jar");
         assertThat(differences()).containsExactly("only in the first build", "from byte 2 on, 63 \"c\" and the end");
     }

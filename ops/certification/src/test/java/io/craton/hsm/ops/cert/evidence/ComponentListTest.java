@@ -22,8 +22,8 @@ class ComponentListTest {
     @BeforeEach
     void build() throws IOException {
         write("ops/node/target/bom.json", "{\"components\":[{\"name\":\"known\"}]}");
-        write("crypto-backend/target/backends/bc/provider.jar", "hello");
-        write("crypto-backend/target/backends/own/provider.jar", "world");
+        write("crypto-backend/module/target/backends/bc/provider.jar", "hello");
+        write("crypto-backend/module/target/backends/own/provider.jar", "world");
         write(BuildRecord.LIBRARY, "...linked with OpenSSL 3.0.19 27 Jan 2026...");
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

@@ -36,7 +36,7 @@ class CoverageTest {
 
     private Coverage after(String outcome) throws IOException {
         Path folder = Files.createDirectories(
-                repository.resolve("crypto-backend/target/test-reports/io.craton.hsm.crypto.ModuleGateTest"));
+                repository.resolve("crypto-backend/module/target/test-reports/io.craton.hsm.crypto.ModuleGateTest"));
         Files.writeString(folder.resolve("TEST-junit-jupiter.xml"), REPORT.formatted(outcome));
         return Coverage.of(repository, Validation.NONE);
     }

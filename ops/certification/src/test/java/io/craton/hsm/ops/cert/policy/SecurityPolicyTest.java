@@ -2,20 +2,20 @@ package io.craton.hsm.ops.cert.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.actors.HsmRequest;
-import io.craton.hsm.actors.HsmService;
 import io.craton.hsm.core.Golden;
 import io.craton.hsm.core.Repository;
-import io.craton.hsm.ops.api.Access;
-import io.craton.hsm.ops.api.Api;
-import io.craton.hsm.ops.api.FakeNode;
-import io.craton.hsm.ops.api.Route;
-import io.craton.hsm.ops.api.TokenSessions;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.ops.cert.CmvpSchema;
 import io.craton.hsm.ops.cert.evidence.Validation;
 import io.craton.hsm.ops.cert.policy.ModuleInformation.Parameter;
 import io.craton.hsm.ops.cert.policy.ModuleInformation.Policy;
 import io.craton.hsm.ops.config.NodeFiles;
+import io.craton.hsm.ops.rest.Api;
+import io.craton.hsm.ops.route.Access;
+import io.craton.hsm.ops.route.FakeNode;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.TokenSessions;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Arrays;

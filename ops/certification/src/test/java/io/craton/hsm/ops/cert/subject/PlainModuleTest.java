@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PlainModuleTest {
-    private static final Path BACKENDS = Repository.resolve("crypto-backend/target/backends");
+    private static final Path BACKENDS = Repository.resolve("crypto-backend/module/target/backends");
 
     @Test
     void findsAWrongAnswerOfTheModulesOwnChoice() {

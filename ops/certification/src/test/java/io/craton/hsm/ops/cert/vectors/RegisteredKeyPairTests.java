@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cert.vectors;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.object.KeyType;
-import io.craton.hsm.core.object.ParameterSet;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.crypto.TestableModule;
 import io.craton.hsm.ops.cert.subject.Curve;
 import io.craton.hsm.ops.cert.subject.EllipticCurves;

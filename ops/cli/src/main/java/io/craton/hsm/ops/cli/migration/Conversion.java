@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.cli.migration;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectText;
 import io.craton.hsm.core.object.rules.ObjectRules;

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.cli.migration;
 
 import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.ops.cryptoki.Cryptoki;
-import io.craton.hsm.ops.cryptoki.Pkcs11Exception;
-import io.craton.hsm.ops.cryptoki.Pkcs11Module;
-import io.craton.hsm.ops.cryptoki.Pkcs11Session;
-import io.craton.hsm.ops.cryptoki.Pkcs11Template;
+import io.craton.hsm.cryptoki.Cryptoki;
+import io.craton.hsm.cryptoki.Pkcs11Exception;
+import io.craton.hsm.cryptoki.Pkcs11Module;
+import io.craton.hsm.cryptoki.Pkcs11Session;
+import io.craton.hsm.cryptoki.Pkcs11Template;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;

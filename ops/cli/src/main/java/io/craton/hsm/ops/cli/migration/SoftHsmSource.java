@@ -2,9 +2,9 @@ package io.craton.hsm.ops.cli.migration;
 
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.cryptoki.Cryptoki;
 import io.craton.hsm.ops.cli.migration.SourceObject.Bytes;
 import io.craton.hsm.ops.cli.migration.SourceObject.Value;
-import io.craton.hsm.ops.cryptoki.Cryptoki;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.cli.migration;
 
 import io.craton.hsm.core.x509.Der;
-import io.craton.hsm.ops.cryptoki.Cryptoki;
-import io.craton.hsm.ops.cryptoki.Pkcs11Exception;
-import io.craton.hsm.ops.cryptoki.Pkcs11Mechanism;
-import io.craton.hsm.ops.cryptoki.Pkcs11Session;
-import io.craton.hsm.ops.cryptoki.Pkcs11Template;
+import io.craton.hsm.cryptoki.Cryptoki;
+import io.craton.hsm.cryptoki.Pkcs11Exception;
+import io.craton.hsm.cryptoki.Pkcs11Mechanism;
+import io.craton.hsm.cryptoki.Pkcs11Session;
+import io.craton.hsm.cryptoki.Pkcs11Template;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;

@@ -3,10 +3,10 @@ package io.craton.hsm.ops.cli.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.SoftHsm;
-import io.craton.hsm.ops.cryptoki.Cryptoki;
-import io.craton.hsm.ops.cryptoki.Pkcs11Module;
-import io.craton.hsm.ops.cryptoki.Pkcs11Session;
-import io.craton.hsm.ops.cryptoki.Pkcs11Template;
+import io.craton.hsm.cryptoki.Cryptoki;
+import io.craton.hsm.cryptoki.Pkcs11Module;
+import io.craton.hsm.cryptoki.Pkcs11Session;
+import io.craton.hsm.cryptoki.Pkcs11Template;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.keyring.unseal;
 
 import io.craton.hsm.actors.system.NodeAddress;
-import io.craton.hsm.ops.files.CheckedFile;
+import io.craton.hsm.formats.file.CheckedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.node.restore;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.audit.LaterRecords;
-import io.craton.hsm.ops.audit.format.AuditRecord;
+import io.craton.hsm.formats.log.LaterRecords;
+import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

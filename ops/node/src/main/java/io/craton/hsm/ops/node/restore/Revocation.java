@@ -8,7 +8,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.ops.audit.format.AuditRecord;
+import io.craton.hsm.formats.record.AuditRecord;
 import java.util.List;
 import java.util.stream.Stream;
 

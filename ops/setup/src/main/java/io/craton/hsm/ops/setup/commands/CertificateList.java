@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.setup.commands;
 
-import io.craton.hsm.ops.cli.TextTable;
+import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.pki.Authority;
 import io.craton.hsm.ops.setup.pki.Issued;

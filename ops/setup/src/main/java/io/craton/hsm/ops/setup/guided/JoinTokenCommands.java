@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.setup.guided;
 
-import io.craton.hsm.ops.cli.TextTable;
+import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.join.AdminApi;

@@ -1,5 +1,0 @@
-/** Statements that the cluster signs, its attestation key, and the file in which a key is transferred. */
-@NullMarked
-package io.craton.hsm.core.attest;
-
-import org.jspecify.annotations.NullMarked;

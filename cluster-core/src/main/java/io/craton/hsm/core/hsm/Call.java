@@ -1,0 +1,77 @@
+package io.craton.hsm.core.hsm;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.RequestId;
+import java.util.Optional;
+
+/**
+ * The context of a request: its caller, number and deadline.
+ *
+ * @param oldestUnanswered the application's lowest unanswered request number; results below it may be discarded
+ * @param deadlineNanos in terms of {@link System#nanoTime}
+ * @param moves increases whenever the application switches nodes; after a move it must see what it did before
+ * @param content a digest of a change, without its secrets, used to reject a different change with the same number;
+ *     empty if the caller never reuses a number
+ * @param retry set if the result is that of an earlier attempt
+ * @param rules set if a key rule rejected the call
+ * @param receipts whether a change may be answered with a receipt, and that receipt
+ * @param names the names of the caller and of the objects that the call used
+ * @param access the policy of the calling application, and the reason if it refused the call
+ */
+public record Call(
+        ApplicationId application,
+        long sequence,
+        long oldestUnanswered,
+        long deadlineNanos,
+        long moves,
+        Optional<Octets> content,
+        RetryMark retry,
+        RuleMark rules,
+        ReceiptMark receipts,
+        CallNames names,
+        AccessMark access) {
+    public Call {
+        if (sequence < 1 || oldestUnanswered < 0 || oldestUnanswered > sequence || moves < 0) {
+            throw new IllegalArgumentException(
+                    "request " + sequence + ", oldest unanswered " + oldestUnanswered + ", moves " + moves);
+        }
+    }
+
+    /** A call that no rule has rejected yet, and that does not accept a receipt yet. */
+    public Call(
+            ApplicationId application,
+            long sequence,
+            long oldestUnanswered,
+            long deadlineNanos,
+            long moves,
+            Optional<Octets> content,
+            RetryMark retry) {
+        this(
+                application,
+                sequence,
+                oldestUnanswered,
+                deadlineNanos,
+                moves,
+                content,
+                retry,
+                new RuleMark(),
+                new ReceiptMark(),
+                new CallNames(),
+                new AccessMark());
+    }
+
+    /** A call whose number the caller never reuses. */
+    public Call(ApplicationId application, long sequence, long oldestUnanswered, long deadlineNanos, long moves) {
+        this(application, sequence, oldestUnanswered, deadlineNanos, moves, Optional.empty(), new RetryMark());
+    }
+
+    public RequestId request() {
+        return new RequestId(application, sequence);
+    }
+
+    /** Nanoseconds left, 0 once the deadline has passed. */
+    public long remainingNanos() {
+        return Math.max(0, deadlineNanos - System.nanoTime());
+    }
+}

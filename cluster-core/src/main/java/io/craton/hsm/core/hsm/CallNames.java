@@ -1,0 +1,52 @@
+package io.craton.hsm.core.hsm;
+
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.id.Caller;
+import io.craton.hsm.core.id.ObjectHandle;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names behind the IDs of one call: its caller, and the objects that the edge opened or created for it. The edge
+ * has these objects at hand anyway, so knowing their names costs no request. Only one thread at a time may add names.
+ */
+public final class CallNames {
+    /** More than any request names, except a derivation from many keys. Further objects stay without a name. */
+    static final int MAX_OBJECTS = 16;
+
+    private record Named(
+            ObjectHandle handle,
+            ObjectName name,
+            int count,
+            @Nullable Named earlier) {}
+
+    private volatile Caller caller = Caller.NODE;
+    private volatile @Nullable Named latest;
+
+    public void by(Caller who) {
+        caller = who;
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Notes the name of an object. The first name counts, so a renamed object keeps its old name for this call. */
+    public void note(ObjectHandle handle, ObjectName name) {
+        Named before = latest;
+        int count = before == null ? 0 : before.count();
+        if (count < MAX_OBJECTS && of(handle).isEmpty()) {
+            latest = new Named(handle, name, count + 1, before);
+        }
+    }
+
+    /** Empty if the call did not get as far as the object, or if the caller may not see it. */
+    public Optional<ObjectName> of(ObjectHandle handle) {
+        for (Named each = latest; each != null; each = each.earlier()) {
+            if (each.handle().equals(handle)) {
+                return Optional.of(each.name());
+            }
+        }
+        return Optional.empty();
+    }
+}

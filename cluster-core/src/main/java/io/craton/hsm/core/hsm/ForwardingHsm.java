@@ -1,0 +1,82 @@
+package io.craton.hsm.core.hsm;
+
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.ServedMechanism;
+import io.craton.hsm.core.mechanism.ServiceIndicator;
+import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.core.secret.SecretStore;
+import java.util.List;
+import java.util.Set;
+
+/** Base class for wrappers of an {@link HsmService}. Subclasses implement {@link #ask}; all other calls are forwarded. */
+public abstract class ForwardingHsm implements HsmService {
+    protected final HsmService next;
+
+    protected ForwardingHsm(HsmService next) {
+        this.next = next;
+    }
+
+    @Override
+    public boolean isOperational() {
+        return next.isOperational();
+    }
+
+    @Override
+    public SecretStore secrets() {
+        return next.secrets();
+    }
+
+    @Override
+    public MemoryBudget requestMemory() {
+        return next.requestMemory();
+    }
+
+    @Override
+    public List<ServedMechanism> mechanisms() {
+        return next.mechanisms();
+    }
+
+    @Override
+    public ServiceIndicator indicator(Mechanism mechanism, Operation operation) {
+        return next.indicator(mechanism, operation);
+    }
+
+    @Override
+    public int slots() {
+        return next.slots();
+    }
+
+    @Override
+    public long stamp(SlotId slot) {
+        return next.stamp(slot);
+    }
+
+    @Override
+    public int sessions(Set<ApplicationId> applications, Set<RequestId> excluded) {
+        return next.sessions(applications, excluded);
+    }
+
+    @Override
+    public ApplicationTicket admit(Peer peer) {
+        return next.admit(peer);
+    }
+
+    @Override
+    public boolean isGenuine(ApplicationTicket ticket, Peer peer) {
+        return next.isGenuine(ticket, peer);
+    }
+
+    @Override
+    public void applicationGone(ApplicationId application) {
+        next.applicationGone(application);
+    }
+
+    @Override
+    public void applicationEnded(ApplicationId application) {
+        next.applicationEnded(application);
+    }
+}

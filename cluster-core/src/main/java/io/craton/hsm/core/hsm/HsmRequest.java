@@ -1,0 +1,332 @@
+package io.craton.hsm.core.hsm;
+
+import io.craton.hsm.core.fault.Outcome.Unit;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.session.PresentedReceipts;
+import io.craton.hsm.core.session.Receipt;
+import io.craton.hsm.core.session.SessionLimits;
+import java.util.List;
+
+/**
+ * A request to the HSM, passed to {@link HsmService#ask}. Handlers switch over all requests without a default, so a new
+ * request does not compile until the service and the audit log handle it.
+ *
+ * <p>A request owns its secrets and templates, and {@link #close} wipes them. PINs and key material travel only as
+ * {@link Secret} or inside a {@link Template}, and data as {@link Input}, so {@code toString} never prints them.
+ *
+ * @param <R> the result of a successful request
+ */
+@SuppressWarnings("ArrayRecordComponent") // Requests are never compared, and their arrays are not copied.
+public sealed interface HsmRequest<R> extends AutoCloseable {
+    /** Wipes the secrets of this request. Idempotent. */
+    @Override
+    default void close() {}
+
+    /** A request that runs a mechanism with a key. */
+    interface WithKey {
+        SessionHandle session();
+
+        OperationSpec use();
+    }
+
+    // Tokens
+
+    /** The tokens in the granted slots among {@code slots}, and the first empty one of these, ordered by slot. */
+    record ListTokens(SlotSet slots) implements HsmRequest<List<TokenView>> {
+        public ListTokens() {
+            this(SlotSet.ALL);
+        }
+    }
+
+    record GetToken(SlotId slot) implements HsmRequest<TokenView> {}
+
+    record InitToken(SlotId slot, Secret soPin, String label) implements HsmRequest<Unit> {
+        @Override
+        public void close() {
+            soPin.close();
+        }
+    }
+
+    record InitPin(SessionHandle session, Secret pin) implements HsmRequest<Unit> {
+        @Override
+        public void close() {
+            pin.close();
+        }
+    }
+
+    record SetPin(SessionHandle session, Secret oldPin, Secret newPin) implements HsmRequest<Unit> {
+        @Override
+        public void close() {
+            oldPin.close();
+            newPin.close();
+        }
+    }
+
+    // Sessions
+
+    record OpenSession(SlotId slot, boolean readWrite) implements HsmRequest<SessionHandle> {}
+
+    record CloseSession(SessionHandle session) implements HsmRequest<Unit> {}
+
+    /**
+     * Keeps a session that the application has closed, for {@link ResumeSession} at this node. The node closes it if it
+     * is not resumed soon. The result is false, and the session stays open, if it cannot be parked.
+     */
+    record ParkSession(SessionHandle session) implements HsmRequest<Boolean> {}
+
+    /** The result is true if the session was parked here and can be used again. Otherwise it must be closed. */
+    record ResumeSession(SessionHandle session) implements HsmRequest<Boolean> {}
+
+    record CloseAllSessions(SlotId slot) implements HsmRequest<Unit> {}
+
+    record GetSession(SessionHandle session) implements HsmRequest<SessionView> {}
+
+    record Login(SessionHandle session, Role role, Secret pin) implements HsmRequest<Unit> {
+        @Override
+        public void close() {
+            pin.close();
+        }
+    }
+
+    /**
+     * Supplies the user PIN for one use of a key with CKA_ALWAYS_AUTHENTICATE (CKU_CONTEXT_SPECIFIC). Refused with
+     * OPERATION_NOT_INITIALIZED for any other key.
+     *
+     * @param use a number that the application chooses and repeats in {@link OperationSpec#login}
+     */
+    record LoginForUse(SessionHandle session, ObjectHandle key, long use, Secret pin) implements HsmRequest<Unit> {
+        @Override
+        public void close() {
+            pin.close();
+        }
+    }
+
+    record Logout(SessionHandle session) implements HsmRequest<Unit> {}
+
+    // Objects
+
+    record CreateObject(SessionHandle session, Template template) implements HsmRequest<ObjectHandle> {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    /**
+     * Creates token objects in one change, so that either all of them exist or none.
+     *
+     * @param templates 1 to {@link #MAX_OBJECTS}, each with CKA_TOKEN true
+     */
+    record CreateObjects(SessionHandle session, List<Template> templates) implements HsmRequest<List<ObjectHandle>> {
+        /** The audit record names every object. */
+        public static final int MAX_OBJECTS = CallNames.MAX_OBJECTS;
+
+        @Override
+        public void close() {
+            templates.forEach(Template::close);
+        }
+    }
+
+    /** Validates a template as {@link CreateObject} does, and returns the attributes that the object would have. */
+    record CheckObject(SessionHandle session, Template template) implements HsmRequest<Attributes> {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    record CopyObject(SessionHandle session, ObjectHandle source, Template changes)
+            implements HsmRequest<ObjectHandle> {
+        @Override
+        public void close() {
+            changes.close();
+        }
+    }
+
+    record DestroyObject(SessionHandle session, ObjectHandle object) implements HsmRequest<Unit> {}
+
+    record SetAttributes(SessionHandle session, ObjectHandle object, Template changes) implements HsmRequest<Unit> {
+        @Override
+        public void close() {
+            changes.close();
+        }
+    }
+
+    /** Returns one answer for each type, in the same order. */
+    record GetAttributes(SessionHandle session, ObjectHandle object, List<AttributeType> types)
+            implements HsmRequest<List<AttributeAnswer>> {}
+
+    /** Returns all attributes that are not key material, as the session sees them. */
+    record GetPublicAttributes(SessionHandle session, ObjectHandle object) implements HsmRequest<Attributes> {}
+
+    /**
+     * Returns one page of the matching objects that the session can see.
+     *
+     * @param after the last handle of the previous page, or {@link FoundObjects#START} for the first page
+     * @param limit the maximum number of handles, at least 1
+     */
+    record FindObjects(SessionHandle session, Template wanted, ObjectHandle after, int limit)
+            implements HsmRequest<FoundObjects> {
+        @Override
+        public void close() {
+            wanted.close();
+        }
+    }
+
+    /**
+     * Restores the changes that an earlier node acknowledged but did not commit. Returns the receipts that the client
+     * may drop, for each session named. Forged and void receipts are ignored. Idempotent.
+     *
+     * @param receipts at most {@link SessionLimits#MAX_PRESENTED_RECEIPTS}; of each session, none that is older than
+     *     one presented before
+     */
+    record PresentReceipts(List<Receipt> receipts) implements HsmRequest<PresentedReceipts> {}
+
+    // Key management
+
+    record GenerateKey(SessionHandle session, Mechanism mechanism, Template template)
+            implements HsmRequest<ObjectHandle> {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    /**
+     * Derives a secret key from a password. The template gives its type and length. This can take seconds, and stops at
+     * the call's deadline.
+     */
+    record DerivePasswordKey(
+            SessionHandle session, MechanismParameters.Password parameters, Secret password, Template template)
+            implements HsmRequest<ObjectHandle> {
+        @Override
+        public void close() {
+            password.close();
+            template.close();
+        }
+    }
+
+    record GenerateKeyPair(
+            SessionHandle session, Mechanism mechanism, Template publicTemplate, Template privateTemplate)
+            implements HsmRequest<KeyPairHandles> {
+        @Override
+        public void close() {
+            publicTemplate.close();
+            privateTemplate.close();
+        }
+    }
+
+    /**
+     * Wraps {@code key} with the key of {@code use}. Faults: KEY_UNEXTRACTABLE, KEY_NOT_WRAPPABLE, and the
+     * WRAPPING_KEY_ faults for an unsuitable wrapping key.
+     */
+    record WrapKey(SessionHandle session, OperationSpec use, ObjectHandle key) implements HsmRequest<byte[]>, WithKey {}
+
+    /** Faults: WRAPPED_KEY_INVALID, WRAPPED_KEY_LEN_RANGE and the UNWRAPPING_KEY_ faults. */
+    record UnwrapKey(SessionHandle session, OperationSpec use, byte[] wrapped, Template template)
+            implements HsmRequest<ObjectHandle>, WithKey {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    /**
+     * Derives a secret key (with CKM_HKDF_DATA, a data object) from the key of {@code use} and any keys that its
+     * parameters name.
+     */
+    record DeriveKey(SessionHandle session, OperationSpec use, Template template)
+            implements HsmRequest<ObjectHandle>, WithKey {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    /** Runs a TLS 1.2 derivation that returns several keys or extra output. A retry returns the same keys. */
+    record DeriveTlsKeys(SessionHandle session, OperationSpec use, Template template)
+            implements HsmRequest<TlsKeys>, WithKey {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    /**
+     * Creates a secret key and encapsulates it for the public key of {@code use}. A retry returns the first ciphertext.
+     */
+    record EncapsulateKey(SessionHandle session, OperationSpec use, Template template)
+            implements HsmRequest<EncapsulatedKey>, WithKey {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    /** Faults: WRAPPED_KEY_LEN_RANGE and the UNWRAPPING_KEY_ faults. */
+    record DecapsulateKey(SessionHandle session, OperationSpec use, byte[] ciphertext, Template template)
+            implements HsmRequest<ObjectHandle>, WithKey {
+        @Override
+        public void close() {
+            template.close();
+        }
+    }
+
+    // Single-part operations
+
+    record Sign(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+
+    record Verify(SessionHandle session, OperationSpec use, Input data, byte[] signature)
+            implements HsmRequest<Unit>, WithKey {}
+
+    /** Returns a signature that contains the data. */
+    record SignRecover(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+
+    /** Returns the data that a signature contains. */
+    record VerifyRecover(SessionHandle session, OperationSpec use, Input signature)
+            implements HsmRequest<byte[]>, WithKey {}
+
+    record Encrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+
+    record Decrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+
+    record Digest(SessionHandle session, Mechanism mechanism, Input data) implements HsmRequest<byte[]> {}
+
+    /** Returns {@code length} random bytes, at most 64 KiB. */
+    record GenerateRandom(SessionHandle session, int length) implements HsmRequest<byte[]> {}
+
+    // Multi-part operations
+
+    /**
+     * Starts a multi-part operation under a number that the client chose. The operation exists only on this node and
+     * ends with the session.
+     */
+    record BeginOperation(SessionHandle session, long operationNumber, Operation operation, OperationSpec use)
+            implements HsmRequest<Unit>, WithKey {}
+
+    record UpdateOperation(SessionHandle session, long operationNumber, Input data) implements HsmRequest<byte[]> {}
+
+    /**
+     * Adds the value of a secret key to a digest. Faults: KEY_TYPE_INCONSISTENT for other objects, and KEY_SIZE_RANGE
+     * if the value is unreadable and so short that its digest would reveal it.
+     */
+    record DigestKey(SessionHandle session, long operationNumber, ObjectHandle key) implements HsmRequest<Unit> {}
+
+    /** Finishes an operation that returns bytes. The operation ends even if the request is refused. */
+    record FinishOperation(SessionHandle session, long operationNumber) implements HsmRequest<byte[]> {}
+
+    record FinishVerify(SessionHandle session, long operationNumber, byte[] signature) implements HsmRequest<Unit> {}
+
+    record CancelOperation(SessionHandle session, long operationNumber) implements HsmRequest<Unit> {}
+}

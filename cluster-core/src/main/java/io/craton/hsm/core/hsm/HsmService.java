@@ -1,0 +1,83 @@
+package io.craton.hsm.core.hsm;
+
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.ServedMechanism;
+import io.craton.hsm.core.mechanism.ServiceIndicator;
+import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.core.secret.SecretStore;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One node's entry point to the tokens of the cluster. {@link #ask} executes requests; the other methods describe the
+ * node and track the identity of applications. Thread-safe.
+ */
+public interface HsmService {
+    /**
+     * Executes a request and closes it. Blocks at most until the call's deadline. Cryptography runs on the calling
+     * thread, with a crypto permit and under a valid key lease.
+     *
+     * <p>A change that is retried with the same sequence number, on any node, returns the first result and has no
+     * further effect.
+     *
+     * @return the result or a fault. Any request can be refused with {@code DEVICE_ERROR} if the cluster did not answer
+     *     by the deadline, with {@code NO_MAJORITY} as soon as this node knows that it cannot reach a majority, and with
+     *     {@code SESSION_HANDLE_INVALID} if it names a session that the calling application does not own
+     */
+    <R> Outcome<R> ask(Call call, HsmRequest<R> request);
+
+    /**
+     * False once this node's cryptographic module has failed or the node is stopping. A request that is then refused
+     * with {@code DEVICE_ERROR} should be retried on another node. Never blocks.
+     */
+    boolean isOperational();
+
+    /** The store for the secrets of requests. */
+    SecretStore secrets();
+
+    /** The budget for the requests and replies that callers hold in memory. */
+    MemoryBudget requestMemory();
+
+    int slots();
+
+    /** The mechanisms that every token of this node supports, in catalogue order. */
+    List<ServedMechanism> mechanisms();
+
+    /** Whether a successful use of a mechanism on this node is an approved service. Never blocks. */
+    ServiceIndicator indicator(Mechanism mechanism, Operation operation);
+
+    /**
+     * The token's version stamp as this node knows it. It changes when a key is destroyed, an attribute changes or an
+     * application logs in or out, which tells clients to drop their caches. Never blocks.
+     */
+    long stamp(SlotId slot);
+
+    /**
+     * Counts the sessions of these applications that this node knows of, except those opened by the requests in {@code
+     * excluded}. Never blocks.
+     */
+    int sessions(Set<ApplicationId> applications, Set<RequestId> excluded);
+
+    /** Issues the identity of a new application. */
+    ApplicationTicket admit(Peer peer);
+
+    /**
+     * Whether any node issued {@code ticket} to {@code peer}, or to a root process that now runs as {@code peer}. Runs
+     * in constant time.
+     */
+    boolean isGenuine(ApplicationTicket ticket, Peer peer);
+
+    /**
+     * Reports that an application's last connection to this node has closed. Its sessions are closed unless it is
+     * connected to another node.
+     */
+    void applicationGone(ApplicationId application);
+
+    /** Reports that an application has ended. Its sessions are closed, even if it was connected to another node. */
+    void applicationEnded(ApplicationId application);
+}

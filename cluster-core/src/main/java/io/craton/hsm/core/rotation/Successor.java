@@ -1,0 +1,147 @@
+package io.craton.hsm.core.rotation;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.AttributeRule;
+import io.craton.hsm.core.object.rules.KeyGeneration;
+import io.craton.hsm.core.object.rules.ObjectSchema;
+import io.craton.hsm.core.object.rules.PublicHalf;
+import io.craton.hsm.core.object.rules.UnsignedIntegers;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How to generate the next version of a key: the same kind of key with the same attributes, except those that describe
+ * its value or origin.
+ *
+ * @param key the template of the private or secret key
+ * @param publicKey empty for a secret key
+ */
+public record Successor(Mechanism mechanism, Attributes key, Attributes publicKey) {
+
+    /** The usages of a private key, and those that they imply for a public key that the token does not have. */
+    private static final Map<AttributeType, AttributeType> COUNTERPARTS = Map.of(
+            AttributeType.SIGN, AttributeType.VERIFY,
+            AttributeType.SIGN_RECOVER, AttributeType.VERIFY_RECOVER,
+            AttributeType.DECRYPT, AttributeType.ENCRYPT,
+            AttributeType.UNWRAP, AttributeType.WRAP,
+            AttributeType.DECAPSULATE, AttributeType.ENCAPSULATE);
+
+    /**
+     * Empty if the object is not a private or secret key that a mechanism generates.
+     *
+     * @param publicKey the public key of a private key, if the token has it
+     * @param id the CKA_ID of the successor
+     */
+    public static Optional<Successor> of(Attributes key, Optional<Attributes> publicKey, Octets id) {
+        if (key.objectClass().filter(ObjectClass::holdsKeyMaterial).isEmpty()) {
+            return Optional.empty();
+        }
+        KeyType type = key.keyType().orElseThrow();
+        return generatorOf(type)
+                .map(mechanism -> new Successor(
+                        mechanism,
+                        template(key, id),
+                        type.isSecret() ? Attributes.NONE : template(publicKey.orElseGet(() -> publicHalf(key)), id)));
+    }
+
+    /** False for an imported key of a size that cannot be generated, for example. */
+    public boolean isValid() {
+        return isPair()
+                ? KeyGeneration.keyPair(mechanism, Template.of(publicKey), Template.of(key))
+                        .isDone()
+                : KeyGeneration.secretKey(mechanism, Template.of(key)).isDone();
+    }
+
+    public boolean isPair() {
+        return mechanism.does(Operation.GENERATE_KEY_PAIR);
+    }
+
+    private static Optional<Mechanism> generatorOf(KeyType type) {
+        return Stream.of(Mechanism.values())
+                .filter(it -> it.does(type.isSecret() ? Operation.GENERATE : Operation.GENERATE_KEY_PAIR))
+                .filter(it -> it.parameters() == MechanismParameters.Kind.NONE
+                        && it.keyType().equals(Optional.of(type)))
+                .findFirst();
+    }
+
+    private static Attributes publicHalf(Attributes privateKey) {
+        Attributes.Builder key = PublicHalf.factsOf(privateKey).toBuilder()
+                .put(ObjectClass.PUBLIC_KEY)
+                .put(privateKey.keyType().orElseThrow())
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.PRIVATE, privateKey.flag(AttributeType.PRIVATE))
+                .put(AttributeType.LABEL, privateKey.bytes(AttributeType.LABEL).orElse(Octets.EMPTY));
+        COUNTERPARTS.forEach((own, other) -> key.put(other, privateKey.flag(own)));
+        return key.build();
+    }
+
+    /** Trust is not inherited, because only the security officer gives it. */
+    private static Attributes template(Attributes key, Octets id) {
+        ObjectSchema schema = ObjectSchema.of(key);
+        Attributes.Builder template = Attributes.builder();
+        key.forEach((type, value) -> {
+            if (schema.rule(type)
+                    .filter(rule -> rule.generated() != AttributeRule.Presence.FORBIDDEN)
+                    .isPresent()) {
+                template.put(type, value);
+            }
+        });
+        if (key.bytes(AttributeType.CHECK_VALUE)
+                .filter(value -> !value.isEmpty())
+                .isPresent()) {
+            template.remove(AttributeType.CHECK_VALUE);
+        }
+        if (key.has(AttributeType.PUBLIC_EXPONENT) && !isUsualExponent(key)) {
+            template.remove(AttributeType.PUBLIC_EXPONENT);
+        }
+        // Generating a stateful key adds its one-time keys again.
+        return KeyLimits.of(key)
+                .withoutOneTimeKeys()
+                .applyTo(template.remove(AttributeType.TRUSTED)
+                        .put(AttributeType.ID, id)
+                        .build());
+    }
+
+    /** An imported key can have an exponent, such as 3, that FIPS 186-5 does not allow for new keys. */
+    private static boolean isUsualExponent(Attributes key) {
+        Octets exponent = key.bytes(AttributeType.PUBLIC_EXPONENT).orElseThrow();
+        return UnsignedIntegers.bitLength(UnsignedIntegers.stripped(exponent)) >= KeyGeneration.MIN_EXPONENT_BITS;
+    }
+
+    /**
+     * Moves the validity period of the predecessor so that it begins today. If its length is unknown, the end date
+     * stays unless it has passed.
+     *
+     * @param created the day on which the predecessor was created, if it is known
+     */
+    public Successor validFrom(LocalDate today, Optional<LocalDate> created) {
+        return new Successor(mechanism, moved(key, today, created), moved(publicKey, today, created));
+    }
+
+    private static Attributes moved(Attributes key, LocalDate today, Optional<LocalDate> created) {
+        Optional<LocalDate> start = KeyDates.date(key, AttributeType.START_DATE);
+        Attributes.Builder moved = key.toBuilder();
+        start.ifPresent(_ -> moved.put(AttributeType.START_DATE, KeyDates.encode(today)));
+        KeyDates.date(key, AttributeType.END_DATE)
+                .ifPresent(end -> moved.put(
+                        AttributeType.END_DATE,
+                        start.or(() -> created)
+                                .filter(first -> !first.isAfter(end))
+                                .map(first -> KeyDates.encode(today.plusDays(ChronoUnit.DAYS.between(first, end))))
+                                .orElseGet(() -> end.isBefore(today) ? Octets.EMPTY : KeyDates.encode(end))));
+        return moved.build();
+    }
+}

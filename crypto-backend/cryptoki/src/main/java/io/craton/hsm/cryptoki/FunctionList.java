@@ -1,0 +1,113 @@
+package io.craton.hsm.cryptoki;
+
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The {@code CK_FUNCTION_LIST} of a loaded library. Every argument is passed as one 64-bit word. */
+@SuppressWarnings("restricted") // the launcher passes --enable-native-access
+final class FunctionList {
+    /** A function and its position in the list (PKCS#11 3.2, section 3.6). */
+    enum Function {
+        C_Initialize(0),
+        C_Finalize(1),
+        C_GetSlotList(4),
+        C_GetTokenInfo(6),
+        C_OpenSession(12),
+        C_CloseSession(13),
+        C_Login(18),
+        C_CreateObject(20),
+        C_DestroyObject(22),
+        C_GetAttributeValue(24),
+        C_FindObjectsInit(26),
+        C_FindObjects(27),
+        C_FindObjectsFinal(28),
+        C_EncryptInit(29),
+        C_Encrypt(30),
+        C_DecryptInit(33),
+        C_Decrypt(34),
+        C_GenerateKey(58),
+        C_WrapKey(60);
+
+        private final int position;
+
+        Function(int position) {
+            this.position = position;
+        }
+    }
+
+    /** The version and the 68 functions of PKCS#11 2.x. */
+    private static final long LIST_BYTES = 69L * Long.BYTES;
+
+    private static final Map<Integer, MethodHandle> BY_ARITY = new ConcurrentHashMap<>();
+
+    private final MemorySegment list;
+
+    private FunctionList(MemorySegment list) {
+        this.list = list;
+    }
+
+    /** The library is never unloaded, because many modules leave threads or exit handlers behind. */
+    static FunctionList load(Path library) throws Pkcs11Exception {
+        SymbolLookup symbols;
+        try {
+            symbols = SymbolLookup.libraryLookup(library, Arena.global());
+        } catch (IllegalArgumentException e) {
+            throw new Pkcs11Exception("cannot load " + library + " as a shared library");
+        }
+        MemorySegment entry = symbols.find("C_GetFunctionList")
+                .orElseThrow(() -> new Pkcs11Exception(library + " is not a PKCS#11 module"));
+        try (CallMemory memory = new CallMemory()) {
+            MemorySegment result = memory.words(0);
+            long code = invoke(entry, result.address());
+            if (code != Cryptoki.CKR_OK || CallMemory.word(result, 0) == 0) {
+                throw new Pkcs11Exception("C_GetFunctionList", code);
+            }
+            return new FunctionList(
+                    MemorySegment.ofAddress(CallMemory.word(result, 0)).reinterpret(LIST_BYTES));
+        }
+    }
+
+    /** Equal for all paths that lead to the same library. */
+    long identity() {
+        return list.address();
+    }
+
+    void call(Function function, long... arguments) throws Pkcs11Exception {
+        long code = tryCall(function, arguments);
+        if (code != Cryptoki.CKR_OK) {
+            throw new Pkcs11Exception(function.name(), code);
+        }
+    }
+
+    /** Returns the {@code CK_RV}. */
+    long tryCall(Function function, long... arguments) {
+        long address = CallMemory.word(list, function.position + 1L);
+        long functionNotSupported = 0x54;
+        return address == 0 ? functionNotSupported : invoke(MemorySegment.ofAddress(address), arguments);
+    }
+
+    private static long invoke(MemorySegment function, long... arguments) {
+        MethodHandle handle = BY_ARITY.computeIfAbsent(
+                arguments.length,
+                arity -> Linker.nativeLinker()
+                        .downcallHandle(FunctionDescriptor.of(
+                                JAVA_LONG, Collections.nCopies(arity, JAVA_LONG).toArray(MemoryLayout[]::new)))
+                        .asSpreader(long[].class, arity));
+        try {
+            return (long) handle.invokeExact(function, arguments);
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot call the PKCS#11 module", e);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.craton.hsm.crypto.engine;
+
+import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.NamedCurve;
+import io.craton.hsm.crypto.backend.Backend;
+import io.craton.hsm.crypto.encoding.EcCurve;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.crypto.Mac;
+
+/** The backends that passed their self-tests, in catalogue order for each mechanism and hash. Immutable. */
+public final class Backends {
+    private final Map<Mechanism, List<Backend>> order = new EnumMap<>(Mechanism.class);
+    private final Map<Hash, List<Backend>> digests = new EnumMap<>(Hash.class);
+    private final Map<Hash, List<Backend>> macs = new EnumMap<>(Hash.class);
+    private final Map<NamedCurve, List<Backend>> curves = new EnumMap<>(NamedCurve.class);
+
+    public Backends(List<Backend> usable) {
+        for (Hash hash : Hash.values()) {
+            Optional<String> name = Optional.of(hash.standardName());
+            digests.put(hash, ordered(hash.backends(), usable, name));
+            macs.put(hash, ordered(hash.hmacBackends(), usable, name));
+        }
+        for (Mechanism mechanism : Mechanism.values()) {
+            boolean hasHash = mechanism.hash().stream()
+                    .noneMatch(hash -> digests.getOrDefault(hash, List.of()).isEmpty());
+            order.put(
+                    mechanism,
+                    hasHash ? ordered(mechanism.backends(), usable, requiredPrimitive(mechanism)) : List.of());
+        }
+        for (NamedCurve curve : NamedCurve.values()) {
+            curves.put(
+                    curve,
+                    forKeys(KeyType.EC).stream()
+                            .filter(backend -> EcCurve.of(curve).isIn(backend))
+                            .toList());
+        }
+    }
+
+    private static List<Backend> ordered(List<String> names, List<Backend> usable, Optional<String> needed) {
+        return names.stream()
+                .flatMap(
+                        name -> usable.stream().filter(backend -> backend.name().equals(name)))
+                .filter(backend -> needed.stream().allMatch(backend::offers))
+                .toList();
+    }
+
+    /** The primitive that some backend builds omit: the hash, or raw RSA if the input is already padded or hashed. */
+    private static Optional<String> requiredPrimitive(Mechanism mechanism) {
+        return mechanism.hash().map(Hash::standardName).or(() -> switch (mechanism.algorithm()) {
+            case RSA_PKCS1, RSA_PSS, RSA_RAW -> Optional.of(Backend.UNPADDED_RSA);
+            default -> Optional.empty();
+        });
+    }
+
+    /** The backends for a mechanism, fastest first. Empty if no usable backend implements it. */
+    public List<Backend> forMechanism(Mechanism mechanism) {
+        return order.getOrDefault(mechanism, List.of());
+    }
+
+    public boolean have(Mechanism mechanism) {
+        return !forMechanism(mechanism).isEmpty();
+    }
+
+    Backend first(Mechanism mechanism) {
+        return forMechanism(mechanism).getFirst();
+    }
+
+    public MessageDigest digest(Hash hash) throws GeneralSecurityException {
+        return first(digests, hash).digest(hash.standardName());
+    }
+
+    /** HMAC with the hash. */
+    Mac mac(Hash hash) throws GeneralSecurityException {
+        return first(macs, hash).mac("Hmac" + shortName(hash));
+    }
+
+    /** The name of the hash as it appears inside other JCA algorithm names. */
+    static String shortName(Hash hash) {
+        String name = hash.standardName();
+        return name.startsWith("SHA-") ? "SHA" + name.substring(4) : name;
+    }
+
+    private static Backend first(Map<Hash, List<Backend>> backends, Hash hash) throws NoSuchAlgorithmException {
+        List<Backend> having = backends.getOrDefault(hash, List.of());
+        if (having.isEmpty()) {
+            throw new NoSuchAlgorithmException("no usable backend supports " + hash.standardName());
+        }
+        return having.getFirst();
+    }
+
+    /** The first backend that has the curve. */
+    public Optional<Backend> having(EcCurve curve) {
+        List<Backend> having = forCurve(curve);
+        return having.isEmpty() ? Optional.empty() : Optional.of(having.getFirst());
+    }
+
+    /** The backends for a curve in order of preference. Empty if no usable backend supports it. */
+    List<Backend> forCurve(EcCurve curve) {
+        return curves.getOrDefault(curve.name(), List.of());
+    }
+
+    /**
+     * The backends for a key type in order of preference. One backend holds a public or private key and runs all
+     * mechanisms on it.
+     */
+    public List<Backend> forKeys(KeyType type) {
+        return forMechanism(mechanismOf(type));
+    }
+
+    private static Mechanism mechanismOf(KeyType type) {
+        return switch (type.form()) {
+            case RSA -> Mechanism.SHA256_RSA_PKCS;
+            case EC -> Mechanism.EC_KEY_PAIR_GEN;
+            case OCTETS -> pairGeneration(type);
+            case STATEFUL -> Mechanism.valueOf(type.name());
+            case SECRET -> type == KeyType.AES ? Mechanism.AES_GCM : Mechanism.SHA256_HMAC;
+        };
+    }
+
+    /** The key pair generation mechanism of a byte-string key type. The catalogue names it after the type. */
+    public static Mechanism pairGeneration(KeyType type) {
+        return Mechanism.valueOf(type + "_KEY_PAIR_GEN");
+    }
+}

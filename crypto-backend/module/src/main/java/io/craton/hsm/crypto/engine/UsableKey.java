@@ -1,0 +1,130 @@
+package io.craton.hsm.crypto.engine;
+
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.crypto.backend.Backend;
+import io.craton.hsm.crypto.memory.SecretBackedKey;
+import java.security.Key;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.security.auth.DestroyFailedException;
+import javax.security.auth.Destroyable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A key that is loaded into one backend. Thread-safe. {@link #close} wipes the key as far as the provider allows. After
+ * that, every operation returns {@code KEY_HANDLE_INVALID}, including those in progress.
+ */
+public final class UsableKey implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(UsableKey.class);
+
+    private final ObjectClass objectClass;
+    private final KeyType type;
+    private final Backend backend;
+    private final Key key;
+    private final int bits;
+    private final Set<UsableKey> open;
+    /** The engines that all threads have cached for this key. */
+    private final Set<EngineSet> engines = ConcurrentHashMap.newKeySet(4);
+
+    private volatile EncryptionLimit.@Nullable Allowance allowance;
+
+    private volatile boolean closed;
+
+    /** {@code open} is the owner's set of open keys. */
+    UsableKey(ObjectClass objectClass, KeyType type, Backend backend, Key key, int bits, Set<UsableKey> open) {
+        this.objectClass = objectClass;
+        this.type = type;
+        this.backend = backend;
+        this.key = key;
+        this.bits = bits;
+        this.open = open;
+    }
+
+    public ObjectClass objectClass() {
+        return objectClass;
+    }
+
+    public KeyType type() {
+        return type;
+    }
+
+    /** The bit length of the modulus, the curve order or the key value. */
+    public int bits() {
+        return bits;
+    }
+
+    /** The name of the backend that holds it. */
+    public String backendName() {
+        return backend.name();
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    public Backend backend() {
+        return backend;
+    }
+
+    /** The provider key. Package-private, because it exposes the key material. */
+    Key key() {
+        return key;
+    }
+
+    /** {@link #bits}, rounded up to bytes. */
+    public int bytes() {
+        return (bits + 7) / 8;
+    }
+
+    /** The remaining AES-GCM encryptions of a secret key. */
+    EncryptionLimit.Allowance allowance(EncryptionLimit limit) {
+        EncryptionLimit.Allowance known = allowance;
+        if (known == null) {
+            known = limit.of(((SecretBackedKey) key).secret());
+            allowance = known;
+        }
+        return known;
+    }
+
+    void keep(EngineSet set) {
+        engines.add(set);
+        if (closed) {
+            set.clear();
+        }
+    }
+
+    void forget(EngineSet set) {
+        engines.remove(set);
+        set.clear();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        open.remove(this);
+        engines.forEach(EngineSet::clear);
+        engines.clear();
+        destroy(key);
+    }
+
+    /** Wipes a provider key, if the provider supports it. */
+    public static void destroy(Key key) {
+        if (key instanceof Destroyable destroyable && !destroyable.isDestroyed()) {
+            try {
+                destroyable.destroy();
+            } catch (DestroyFailedException e) {
+                // The JDK's private keys cannot be wiped; they just become unreachable.
+                LOG.trace("a key of {} cannot be destroyed", key.getClass().getName());
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "UsableKey[" + objectClass + ", " + type + ", " + bits + " bits, " + backend.name()
+                + (closed ? ", closed]" : "]");
+    }
+}

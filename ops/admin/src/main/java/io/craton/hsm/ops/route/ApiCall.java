@@ -1,0 +1,70 @@
+package io.craton.hsm.ops.route;
+
+import io.craton.hsm.auth.Operator;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request that has passed authentication and the permission check.
+ *
+ * @param source the caller's address
+ * @param chain the client certificate chain; empty if there is none
+ * @param operator the caller; empty only on open routes
+ * @param parameters the path variables, by name
+ * @param request the query of a GET or DELETE request, otherwise the body
+ * @param deadlineNanos on the clock of {@link System#nanoTime}
+ * @param clearance the approvals that the call has
+ */
+public record ApiCall<Q>(
+        String requestId,
+        String source,
+        List<X509Certificate> chain,
+        Optional<Operator> operator,
+        Map<String, String> parameters,
+        Q request,
+        long deadlineNanos,
+        Clearance clearance) {
+    /** A call without approvals. */
+    public ApiCall(
+            String requestId,
+            String source,
+            List<X509Certificate> chain,
+            Optional<Operator> operator,
+            Map<String, String> parameters,
+            Q request,
+            long deadlineNanos) {
+        this(requestId, source, chain, operator, parameters, request, deadlineNanos, Clearance.NONE);
+    }
+
+    /** The value of a path variable. */
+    public String parameter(String name) {
+        String value = parameters.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("the route has no parameter " + name);
+        }
+        return value;
+    }
+
+    public ApiCall<Q> withDeadline(long newDeadlineNanos) {
+        return new ApiCall<>(requestId, source, chain, operator, parameters, request, newDeadlineNanos, clearance);
+    }
+
+    public ApiCall<Q> approvedAs(ChangeSummary change, int approvals) {
+        return new ApiCall<>(
+                requestId,
+                source,
+                chain,
+                operator,
+                parameters,
+                request,
+                deadlineNanos,
+                new Clearance(approvals, Optional.of(change)));
+    }
+
+    /** The authenticated caller. Not available on open routes. */
+    public Operator caller() {
+        return operator.orElseThrow();
+    }
+}

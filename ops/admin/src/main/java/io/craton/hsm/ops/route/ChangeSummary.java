@@ -1,0 +1,37 @@
+package io.craton.hsm.ops.route;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.craton.hsm.core.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/**
+ * What a request would do, for its approvers. It is computed again before the change is executed, and the change is
+ * refused if it differs. It must therefore not contain facts that change by themselves, such as a number of sessions.
+ *
+ * @param words an imperative sentence without a full stop, with names and consequences; no secrets
+ * @param basis a digest of further facts that the approval depends on; empty if there are none
+ */
+public record ChangeSummary(String words, String basis) {
+    private static final int BASIS_BYTES = 16;
+
+    public static ChangeSummary of(String words) {
+        return new ChangeSummary(words, "");
+    }
+
+    /** Ties the approval to {@code facts}, whose {@code toString} must be the same on every node. */
+    public ChangeSummary basedOn(Object facts) {
+        byte[] digest = Sha256.newDigest().digest((basis + facts).getBytes(StandardCharsets.UTF_8));
+        return new ChangeSummary(words, HexFormat.of().formatHex(digest, 0, BASIS_BYTES));
+    }
+
+    /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */
+    public static String quote(String name) {
+        return TextNode.valueOf(name).toString();
+    }
+
+    /** For example "1 key" or "41 keys". */
+    public static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

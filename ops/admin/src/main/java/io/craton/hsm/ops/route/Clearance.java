@@ -1,0 +1,21 @@
+package io.craton.hsm.ops.route;
+
+import java.util.Optional;
+
+/**
+ * The approvals with which a call has passed the {@code ApprovalGate}. If the state that a change modifies determines how
+ * many it needs, its handler checks them again in the commit.
+ *
+ * @param approved what the approvers were told; empty if there were none
+ */
+public record Clearance(int approvals, Optional<ChangeSummary> approved) {
+    static final Clearance NONE = new Clearance(0, Optional.empty());
+
+    /** The refusal of a change that its clearance does not cover. */
+    public static final String OVERTAKEN =
+            "Nothing was changed: another change came first, and this one now needs a new approval. Repeat the request.";
+
+    public boolean covers(int needed, ChangeSummary change) {
+        return needed <= approvals && approved.map(change::equals).orElse(true);
+    }
+}

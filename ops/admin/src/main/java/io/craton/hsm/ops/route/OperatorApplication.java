@@ -1,0 +1,59 @@
+package io.craton.hsm.ops.route;
+
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.Caller;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The PKCS#11 application through which an operator uses a token. It needs the token's PINs like any other application.
+ * Not thread-safe.
+ */
+public final class OperatorApplication {
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorApplication.class);
+
+    private final ApplicationId application;
+    private final Caller caller;
+    private long sequence;
+
+    public OperatorApplication(HsmService hsm, OperatorId operator) {
+        Peer peer = new Peer.Operator(operator.folded().toString());
+        this.application = hsm.admit(peer).application();
+        this.caller = peer.caller();
+    }
+
+    public ApplicationId application() {
+        return application;
+    }
+
+    public Call next(long deadlineNanos) {
+        sequence++;
+        Call call = new Call(application, sequence, sequence, deadlineNanos, 0);
+        call.names().by(caller);
+        return call;
+    }
+
+    public RequestId request() {
+        sequence++;
+        return new RequestId(application, sequence);
+    }
+
+    /** Closes the application's session, logs it out on all nodes and removes its state from the token. */
+    public void leave(NodeAccess node, SlotId slot, long deadlineNanos) {
+        node.admin().ifPresent(admin -> {
+            if (admin.evictApplication(slot, application, request(), deadlineNanos)
+                    instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+                LOG.warn("failed to close an operator's session in slot {}: {}", slot.value(), fault);
+            }
+        });
+        node.hsm().ifPresent(hsm -> hsm.applicationEnded(application));
+    }
+}

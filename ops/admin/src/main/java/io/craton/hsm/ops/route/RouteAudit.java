@@ -1,0 +1,156 @@
+package io.craton.hsm.ops.route;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.audit.OperatorTrail;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Calls route handlers and writes an audit record for every change and every read of the audit log. Thread-safe. */
+public final class RouteAudit {
+    private static final Set<Permission> AUDIT_READS = EnumSet.of(Permission.READ_AUDIT, Permission.VERIFY_AUDIT);
+
+    /** Shared, because its limit is for the whole node. */
+    private static final LateOutcomes LATE_OUTCOMES = new LateOutcomes();
+
+    private final OperatorTrail trail;
+
+    public RouteAudit(OperatorTrail trail) {
+        this.trail = trail;
+    }
+
+    /** Calls the route's handler. Open routes are not audited here; the sign-in service writes its own records. */
+    public <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, ApiCall<Q> call) {
+        if (call.operator().isEmpty()) {
+            return route.handler().handle(call);
+        }
+        Actor.Person person = person(call.caller(), call.source());
+        if (!isAudited(route)) {
+            return OperatorTrail.as(person, () -> route.handler().handle(call));
+        }
+        if (!trail.isWritable()) {
+            return RouteResult.refused(
+                    ProblemKind.UNAVAILABLE, "This node cannot write its audit log. Use another node.");
+        }
+        Act act = withToken(act(route, call), call);
+        UnknownOutcome unknown = new UnknownOutcome();
+        RouteResult<R> answer;
+        try {
+            answer = unknown.during(
+                    () -> OperatorTrail.as(person, () -> route.handler().handle(call)));
+        } catch (RuntimeException e) {
+            // The change may have been made despite the exception.
+            trail.refused(person, act, ProblemKind.DEFECT.name(), call.requestId());
+            throw e;
+        }
+        Act done = withNew(act, outcome(answer)).with(approval(answer));
+        boolean isRecorded = trail.write(person, done, result(answer), call.requestId());
+        if (result(answer).equals(AuditEntry.UNKNOWN)) {
+            Act late = done.with(List.of(Act.detail("late", true)));
+            unknown.check()
+                    .ifPresent(check -> LATE_OUTCOMES.follow(
+                            call.requestId(), check, result -> trail.write(person, late, result, call.requestId())));
+        }
+        return isRecorded
+                ? answer
+                : RouteResult.refused(
+                        ProblemKind.UNAVAILABLE,
+                        "This node cannot write its audit log. The change may have been made; check on another node.");
+    }
+
+    /** Records that an operator was denied permission for a route. */
+    public void denied(Route<?, ?> route, Operator operator, String source, Map<String, ?> details, String id) {
+        trail.refused(
+                person(operator, source),
+                Act.of(route.operation().id()).with(details(details)),
+                ProblemKind.NOT_ALLOWED.name(),
+                id);
+    }
+
+    /** Call before the change, which may rename or delete the token. */
+    private Act withToken(Act act, ApiCall<?> call) {
+        return Parameters.slot(call.parameters().getOrDefault("slot", ""))
+                .map(slot -> trail.onToken(act, slot))
+                .orElse(act);
+    }
+
+    private static Actor.Person person(Operator operator, String source) {
+        return new Actor.Person(operator.id().toString(), source);
+    }
+
+    private static boolean isAudited(Route<?, ?> route) {
+        return route.method().changes()
+                || route.access() instanceof Access.Needs(Permission permission) && AUDIT_READS.contains(permission);
+    }
+
+    private static Act act(Route<?, ?> route, ApiCall<? extends Record> call) {
+        Act act = Act.of(route.operation().id()).with(details(call.parameters()));
+        return call.request() instanceof Route.OnRecord ? act.with(details(withoutSecrets(call.request()))) : act;
+    }
+
+    private static Map<String, Object> withoutSecrets(Record request) {
+        Map<String, Object> fields = RequestText.fields(request);
+        fields.values().removeIf(Pin.class::isInstance);
+        return fields;
+    }
+
+    private static List<Act.Detail> details(Map<String, ?> values) {
+        List<Act.Detail> details = new ArrayList<>();
+        values.forEach((name, value) -> details.add(Act.detail(name, value)));
+        return details;
+    }
+
+    private static String result(RouteResult<?> answer) {
+        return switch (answer) {
+            case RouteResult.Value<?> _ -> AuditEntry.SUCCESS;
+            case RouteResult.WithStatus<?>(int status, Object _) ->
+                status < 300 ? AuditEntry.SUCCESS : "HTTP " + status;
+            case RouteResult.Refused<?>(Problem problem) -> reason(problem);
+            case RouteResult.Pending<?> _ -> "APPROVAL_PENDING";
+            case RouteResult.Approved<?> approved -> result(approved.answer());
+        };
+    }
+
+    /** A response may repeat fields of its request. */
+    private static Act withNew(Act act, List<Act.Detail> more) {
+        return act.with(more.stream()
+                .filter(detail ->
+                        act.details().stream().noneMatch(known -> known.name().equals(detail.name())))
+                .toList());
+    }
+
+    private static List<Act.Detail> outcome(RouteResult<?> answer) {
+        if (answer instanceof RouteResult.Approved<?> approved) {
+            return outcome(approved.answer());
+        }
+        return answer instanceof RouteResult.Value<?>(Record value) && value instanceof Route.ResultOnRecord
+                ? details(RequestText.fields(value))
+                : List.of();
+    }
+
+    private static List<Act.Detail> approval(RouteResult<?> answer) {
+        return switch (answer) {
+            case RouteResult.Pending<?>(PendingApproval pending) ->
+                List.of(Act.detail("approval", pending.approval()), Act.detail("change", pending.description()));
+            case RouteResult.Approved<?> approved ->
+                List.of(Act.detail("approval", approved.approval()), Act.detail("approvedBy", approved.by()));
+            case RouteResult.Value<?> _, RouteResult.WithStatus<?> _, RouteResult.Refused<?> _ -> List.of();
+        };
+    }
+
+    private static String reason(Problem problem) {
+        if (problem.kind().equals(ProblemKind.OUTCOME_UNKNOWN.name())) {
+            return AuditEntry.UNKNOWN;
+        }
+        String fault = problem.fault();
+        return fault == null ? problem.kind() : fault;
+    }
+}

@@ -1,0 +1,81 @@
+package io.craton.hsm.ops.route;
+
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** An operator's session with a token, with or without a login. It serves one request at a time. Thread-safe. */
+public final class TokenSession {
+    private final String id;
+    private final OperatorId owner;
+    private final OperatorApplication caller;
+    private final SessionHandle handle;
+    private final Optional<Role> login;
+    private final long openedNanos;
+    private volatile long usedNanos;
+    private volatile Migration migration = new Migration(List.of(), 0);
+
+    public TokenSession(
+            String id,
+            OperatorId owner,
+            OperatorApplication caller,
+            SessionHandle handle,
+            Optional<Role> login,
+            long nowNanos) {
+        this.id = id;
+        this.owner = owner;
+        this.caller = caller;
+        this.handle = handle;
+        this.login = login;
+        this.openedNanos = nowNanos;
+        this.usedNanos = nowNanos;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    OperatorId owner() {
+        return owner;
+    }
+
+    ApplicationId application() {
+        return caller.application();
+    }
+
+    public SessionHandle handle() {
+        return handle;
+    }
+
+    public Optional<Role> login() {
+        return login;
+    }
+
+    public Migration migration() {
+        return migration;
+    }
+
+    public void begin(Migration announced) {
+        migration = announced;
+    }
+
+    boolean isOver(long nowNanos, long idleNanos, long longestNanos) {
+        return nowNanos - usedNanos > idleNanos || nowNanos - openedNanos > longestNanos;
+    }
+
+    /** Sends one request to the token and resets the idle time. */
+    public synchronized <T> T use(long deadlineNanos, Function<Call, T> request) {
+        usedNanos = System.nanoTime();
+        return request.apply(caller.next(deadlineNanos));
+    }
+
+    /** Closes the session and logs out. */
+    public synchronized void leave(NodeAccess node, long deadlineNanos) {
+        caller.leave(node, handle.slot(), deadlineNanos);
+    }
+}

@@ -1,0 +1,79 @@
+package io.craton.hsm.ops.route.application;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.ResourceLimits;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A registered application, as the API shows it.
+ *
+ * @param state {@code active} or {@code revoked}
+ * @param imported whether it comes from a configuration file; the slots in its certificates then restrict it too
+ * @param wildcard whether it admits callers that no other application names
+ * @param blockedCredentials former credentials, which no wildcard admits
+ * @param changedAt absent for an entry that has not been imported yet
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ApplicationEntry(
+        String name,
+        String description,
+        String state,
+        boolean imported,
+        boolean wildcard,
+        List<Rule> credentials,
+        List<Rule> blockedCredentials,
+        List<Rule> grants,
+        Limits limits,
+        String changedBy,
+        @Nullable String changedAt) {
+    /**
+     * A credential or a grant.
+     *
+     * @param text the form that requests use
+     */
+    public record Rule(String text, String words) {}
+
+    /** 0 means no limit for the rates, and the node's default for the others. */
+    public record Limits(
+            int signaturesPerSecond, int operationsPerSecond, int connections, int sessions, int requestMegabytes) {}
+
+    static ApplicationEntry of(RegisteredApplication application) {
+        return of(application, application.policy().grants());
+    }
+
+    /** Shows only these grants. */
+    static ApplicationEntry of(RegisteredApplication application, List<Grant> grants) {
+        Rates rates = application.policy().rates();
+        ResourceLimits limits = application.limits();
+        long changedMillis = application.changed().atMillis();
+        return new ApplicationEntry(
+                application.name(),
+                application.description(),
+                application.revoked() ? "revoked" : "active",
+                application.isImported(),
+                application.isWildcard(),
+                rules(application.credentials()),
+                rules(application.blocked()),
+                grants.stream().map(it -> new Rule(it.text(), it.describe())).toList(),
+                new Limits(
+                        rates.signaturesPerSecond(),
+                        rates.operationsPerSecond(),
+                        limits.connections(),
+                        limits.sessions(),
+                        limits.requestMegabytes()),
+                application.changed().name(),
+                changedMillis == 0 ? null : Instant.ofEpochMilli(changedMillis).toString());
+    }
+
+    private static List<Rule> rules(List<Credential> credentials) {
+        return credentials.stream()
+                .map(it -> new Rule(it.text(), it.describe()))
+                .toList();
+    }
+}

@@ -1,0 +1,329 @@
+package io.craton.hsm.ops.route.application;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationCommand.Settings;
+import io.craton.hsm.core.application.ApplicationMachine.Decision;
+import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.applications.ApplicationService.Result;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The registered applications. {@link ApplicationResource} has their processes and sessions. */
+public final class RegistryResource {
+    /**
+     * With any field, only grants that may cover such a key are listed. A grant that selects keys by an attribute that
+     * is not given here is listed too.
+     *
+     * @param keyId hexadecimal
+     */
+    record KeyFilter(
+            @Nullable Integer slot,
+            @Nullable String keyLabel,
+            @Nullable String keyId) {}
+
+    /** @param replicated false while the cluster reads applications from the configuration files */
+    public record RegisteredApplications(boolean replicated, List<ApplicationEntry> applications) {}
+
+    /** @param credentials by default, the certificate whose common name is {@code name} */
+    record NewApplication(
+            String name,
+            @Nullable String description,
+            @Nullable List<String> credentials,
+            @Nullable Integer signaturesPerSecond,
+            @Nullable Integer operationsPerSecond,
+            @Nullable Integer connections,
+            @Nullable Integer sessions,
+            @Nullable Integer requestMegabytes)
+            implements Route.OnRecord {}
+
+    /** An absent field stays as it is. A limit of 0 removes the limit. */
+    public record ApplicationChange(
+            @Nullable String description,
+            @Nullable List<String> addCredentials,
+            @Nullable List<String> removeCredentials,
+            @Nullable Integer signaturesPerSecond,
+            @Nullable Integer operationsPerSecond,
+            @Nullable Integer connections,
+            @Nullable Integer sessions,
+            @Nullable Integer requestMegabytes)
+            implements Route.OnRecord {}
+
+    /** @param grant for example {@code slot=0 label=web allow=use} */
+    record GrantRequest(String grant) implements Route.OnRecord {}
+
+    /**
+     * A committed change.
+     *
+     * @param application absent if it was deleted
+     * @param unconfirmedNodes the nodes that have not confirmed that the change is in effect
+     * @param sessionsClosed only for a revocation: whether every token has confirmed the end of the sessions
+     * @param words what is in effect, in sentences
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ApplicationChanged(
+            @Nullable ApplicationEntry application,
+            List<String> unconfirmedNodes,
+            @Nullable Boolean sessionsClosed,
+            String words) {}
+
+    private interface Step<R> {
+        RouteResult<R> with(ApplicationService service) throws UnavailableException;
+    }
+
+    private static final String NAME = "name";
+
+    private final NodeAccess access;
+
+    public RegistryResource(NodeAccess access) {
+        this.access = access;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(
+                        AdminOperation.APPLICATION_LIST_REGISTERED,
+                        KeyFilter.class,
+                        RegisteredApplications.class,
+                        call -> list(call.request())),
+                new Route<>(
+                        AdminOperation.APPLICATION_SHOW,
+                        Nothing.class,
+                        ApplicationEntry.class,
+                        call -> show(call.parameter(NAME))),
+                change(AdminOperation.APPLICATION_CREATE, NewApplication.class, call -> create(call.request())),
+                change(
+                        AdminOperation.APPLICATION_SET,
+                        ApplicationChange.class,
+                        call -> new ApplicationCommand.Change(call.parameter(NAME), settings(call.request()))),
+                change(
+                        AdminOperation.APPLICATION_GRANT,
+                        GrantRequest.class,
+                        call -> new ApplicationCommand.AddGrant(
+                                call.parameter(NAME),
+                                inExistingSlots(Grant.parse(call.request().grant())))),
+                change(
+                        AdminOperation.APPLICATION_UNGRANT,
+                        GrantRequest.class,
+                        call -> new ApplicationCommand.RemoveGrant(
+                                call.parameter(NAME), Grant.parse(call.request().grant()))),
+                change(
+                        AdminOperation.APPLICATION_REVOKE,
+                        Nothing.class,
+                        call -> new ApplicationCommand.Revoke(call.parameter(NAME))),
+                change(
+                        AdminOperation.APPLICATION_DELETE,
+                        Nothing.class,
+                        call -> new ApplicationCommand.Delete(call.parameter(NAME))));
+    }
+
+    private RouteResult<RegisteredApplications> list(KeyFilter filter) {
+        return parsed(() -> known(filter))
+                .then(key -> serve(service -> {
+                    ApplicationRegistry registry = service.read();
+                    List<ApplicationEntry> entries = new ArrayList<>();
+                    for (RegisteredApplication application : registry.applications()) {
+                        List<Grant> grants = application.policy().grants().stream()
+                                .filter(grant -> mayCover(grant, filter.slot(), key))
+                                .toList();
+                        if (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null))) {
+                            entries.add(ApplicationEntry.of(application, grants));
+                        }
+                    }
+                    entries.sort(Comparator.comparing(ApplicationEntry::name));
+                    return RouteResult.of(new RegisteredApplications(registry.isImported(), entries));
+                }));
+    }
+
+    private static Attributes known(KeyFilter filter) {
+        Integer slot = filter.slot();
+        if (slot != null && (slot < 0 || slot >= SlotId.MAX_SLOTS)) {
+            throw new IllegalArgumentException("there is no slot " + slot);
+        }
+        Attributes.Builder key = Attributes.builder();
+        String label = filter.keyLabel();
+        if (label != null) {
+            key.put(AttributeType.LABEL, Octets.wrap(label.getBytes(StandardCharsets.UTF_8)));
+        }
+        String id = filter.keyId();
+        if (id != null) {
+            key.put(AttributeType.ID, Octets.ofHex(id));
+        }
+        return key.build();
+    }
+
+    private static boolean mayCover(Grant grant, @Nullable Integer slot, Attributes key) {
+        return (slot == null || grant.covers(new SlotId(slot)))
+                && grant.keys().stream()
+                        .allMatch(condition -> key.get(condition.type()).isEmpty() || condition.matches(key));
+    }
+
+    private RouteResult<ApplicationEntry> show(String name) {
+        return serve(service -> service.read()
+                .find(name)
+                .map(application -> RouteResult.of(ApplicationEntry.of(application)))
+                .orElseGet(() -> Parameters.noSuch("application")));
+    }
+
+    private static ApplicationCommand create(NewApplication request) {
+        List<Credential> credentials = credentials(request.credentials());
+        return new ApplicationCommand.Create(
+                request.name(),
+                new Settings(
+                        request.description(),
+                        credentials.isEmpty() ? List.of(new Credential.CommonName(request.name())) : credentials,
+                        List.of(),
+                        request.connections(),
+                        request.sessions(),
+                        request.requestMegabytes(),
+                        request.signaturesPerSecond(),
+                        request.operationsPerSecond()));
+    }
+
+    private static Settings settings(ApplicationChange request) {
+        return new Settings(
+                request.description(),
+                credentials(request.addCredentials()),
+                credentials(request.removeCredentials()),
+                request.connections(),
+                request.sessions(),
+                request.requestMegabytes(),
+                request.signaturesPerSecond(),
+                request.operationsPerSecond());
+    }
+
+    private static List<Credential> credentials(@Nullable List<String> texts) {
+        return texts == null
+                ? List.of()
+                : texts.stream()
+                        .map(text -> Credential.parse(Objects.requireNonNullElse(text, "")))
+                        .toList();
+    }
+
+    private Grant inExistingSlots(Grant grant) {
+        int slots = access.hsm().map(HsmService::slots).orElse(SlotId.MAX_SLOTS);
+        if (!grant.slots().isAll() && grant.slots().numbers().getLast() >= slots) {
+            throw new IllegalArgumentException("the cluster has the slots 0 to " + (slots - 1));
+        }
+        return grant;
+    }
+
+    /** @param command throws {@link IllegalArgumentException} if the request is invalid */
+    private <Q extends Record> Route<Q, ApplicationChanged> change(
+            AdminOperation operation, Class<Q> request, Function<ApiCall<Q>, ApplicationCommand> command) {
+        return new Route<>(
+                        operation,
+                        request,
+                        ApplicationChanged.class,
+                        call -> parsed(() -> command.apply(call)).then(it -> execute(it, call)))
+                .describedBy(call -> parsed(() -> command.apply(call)).then(this::describe));
+    }
+
+    private RouteResult<ChangeSummary> describe(ApplicationCommand command) {
+        return serve(service -> {
+            ApplicationRegistry registry = service.read();
+            return ApplicationService.check(registry, command) instanceof Decision.Refused refusal
+                    ? refused(refusal)
+                    : RouteResult.of(RegistryWords.of(registry, command));
+        });
+    }
+
+    private RouteResult<ApplicationChanged> execute(ApplicationCommand command, ApiCall<?> call) {
+        String name = command instanceof ApplicationCommand.Create create ? create.name() : call.parameter(NAME);
+        return serve(service -> switch (service.change(
+                command, call.caller().id().toString())) {
+            case Result.Refused(Decision.Refused refusal) -> refused(refusal);
+            case Result.Changed(ApplicationRegistry registry, List<String> unconfirmed) -> {
+                Optional<RegisteredApplication> application = registry.find(name);
+                Boolean sessionsClosed = application
+                        .filter(RegisteredApplication::revoked)
+                        .map(it -> evict(it, call))
+                        .orElse(null);
+                yield RouteResult.of(new ApplicationChanged(
+                        application.map(ApplicationEntry::of).orElse(null),
+                        unconfirmed,
+                        sessionsClosed,
+                        words(unconfirmed, sessionsClosed)));
+            }
+        });
+    }
+
+    private boolean evict(RegisteredApplication application, ApiCall<?> call) {
+        return access.hsm()
+                .flatMap(hsm -> access.admin()
+                        .map(admin -> new SessionEviction(
+                                        admin,
+                                        new OperatorApplication(
+                                                hsm, call.caller().id()),
+                                        call.deadlineNanos())
+                                .evict(application)))
+                .orElse(false);
+    }
+
+    static String words(List<String> unconfirmed, @Nullable Boolean sessionsClosed) {
+        String nodes = unconfirmed.isEmpty()
+                ? "The change is in effect on all nodes."
+                : "Not confirmed by " + String.join(", ", unconfirmed)
+                        + ". A node that has not received the change stops using keys within "
+                        + ApplicationService.VALIDITY.toSeconds() + " seconds.";
+        return Boolean.FALSE.equals(sessionsClosed)
+                ? nodes + " Not every token has confirmed the end of the sessions; revoke the application again."
+                : nodes;
+    }
+
+    private static <T> RouteResult<T> parsed(Supplier<T> parser) {
+        try {
+            return RouteResult.of(parser.get());
+        } catch (IllegalArgumentException e) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Invalid request: " + e.getMessage() + ".");
+        }
+    }
+
+    private static <R> RouteResult<R> refused(Decision.Refused refusal) {
+        ProblemKind kind = switch (refusal.reason()) {
+            case INVALID -> ProblemKind.MALFORMED_REQUEST;
+            case NOT_FOUND -> ProblemKind.NOT_FOUND;
+            case CONFLICT -> ProblemKind.CONFLICT;
+            case FULL -> ProblemKind.FULL;
+        };
+        return RouteResult.refused(kind, refusal.message());
+    }
+
+    private <R> RouteResult<R> serve(Step<R> step) {
+        Optional<ApplicationService> service = access.applications();
+        try {
+            return service.isPresent() ? step.with(service.get()) : ServingNode.unavailable();
+        } catch (UnavailableException e) {
+            return RouteResult.refused(
+                    ProblemKind.UNAVAILABLE, "Applications are unavailable: " + e.getMessage() + ".");
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.craton.hsm.ops.route.application;
+
+import static io.craton.hsm.ops.route.ChangeSummary.quote;
+
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationCommand.Settings;
+import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.route.ChangeSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes a change of an application for its approvers. An approval that gives access is tied to who gets it and to
+ * what: it does not apply to a later application of the same name.
+ */
+final class RegistryWords {
+    private RegistryWords() {}
+
+    /** @param command one that {@code registry} accepts */
+    static ChangeSummary of(ApplicationRegistry registry, ApplicationCommand command) {
+        return switch (command) {
+            case ApplicationCommand.Create(String name, Settings settings) ->
+                ChangeSummary.of("Create application " + quote(name) + " without access: " + changes(settings));
+            case ApplicationCommand.Change(String name, Settings settings) ->
+                about(registry, name, "Change application " + quote(name) + ": " + changes(settings))
+                        .basedOn(find(registry, name).policy().grants().stream()
+                                .map(Grant::text)
+                                .toList());
+            case ApplicationCommand.AddGrant(String name, Grant grant) ->
+                about(
+                                registry,
+                                name,
+                                "Grant application " + quote(name) + " (" + holders(find(registry, name)) + "): "
+                                        + grant.describe())
+                        .basedOn(find(registry, name).credentials());
+            case ApplicationCommand.RemoveGrant(String name, Grant grant) ->
+                about(registry, name, "Remove a grant from application " + quote(name) + ": " + grant.describe());
+            case ApplicationCommand.Revoke(String name) ->
+                about(
+                        registry,
+                        name,
+                        "Revoke application " + quote(name) + ": removes its grants and ends its sessions");
+            case ApplicationCommand.Delete(String name) ->
+                about(
+                        registry,
+                        name,
+                        "Delete revoked application " + quote(name) + ": a wildcard may then admit its credentials");
+            case ApplicationCommand.WithdrawSlot(SlotId slot) ->
+                ChangeSummary.of("Remove slot " + slot.value() + " from all grants");
+        };
+    }
+
+    private static ChangeSummary about(ApplicationRegistry registry, String name, String words) {
+        return ChangeSummary.of(words).basedOn(find(registry, name).generation());
+    }
+
+    private static RegisteredApplication find(ApplicationRegistry registry, String name) {
+        return registry.find(name).orElseThrow();
+    }
+
+    private static String holders(RegisteredApplication application) {
+        List<Credential> all = application.credentials();
+        return all.size() <= 3
+                ? all.stream().map(Credential::describe).collect(Collectors.joining(", "))
+                : ChangeSummary.count(all.size(), "credential");
+    }
+
+    private static String changes(Settings settings) {
+        List<String> parts = new ArrayList<>();
+        settings.addedCredentials().forEach(it -> parts.add("admit " + it.describe()));
+        settings.removedCredentials().forEach(it -> parts.add("no longer admit " + it.describe()));
+        limit("signatures per second", settings.signaturesPerSecond()).ifPresent(parts::add);
+        limit("other operations per second", settings.operationsPerSecond()).ifPresent(parts::add);
+        limit("connections", settings.connections()).ifPresent(parts::add);
+        limit("sessions", settings.sessions()).ifPresent(parts::add);
+        limit("MiB of requests", settings.requestMegabytes()).ifPresent(parts::add);
+        String description = settings.description();
+        if (description != null) {
+            parts.add("description " + quote(description));
+        }
+        return parts.isEmpty() ? "nothing" : String.join("; ", parts);
+    }
+
+    private static Optional<String> limit(String what, @Nullable Integer value) {
+        return Optional.ofNullable(value).map(it -> it == 0 ? "no own limit of " + what : "at most " + it + " " + what);
+    }
+}

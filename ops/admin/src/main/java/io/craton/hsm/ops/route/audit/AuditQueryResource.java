@@ -1,0 +1,214 @@
+package io.craton.hsm.ops.route.audit;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.formats.log.AuditFiles;
+import io.craton.hsm.formats.log.Search;
+import io.craton.hsm.formats.query.KeyQuery;
+import io.craton.hsm.formats.query.KeyUsageDocument;
+import io.craton.hsm.formats.query.KeyUsageReports;
+import io.craton.hsm.formats.query.LogCoverage;
+import io.craton.hsm.formats.query.MergedSearch;
+import io.craton.hsm.ops.audit.ClusterLogs;
+import io.craton.hsm.ops.route.Cursor;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Searches in the audit logs of this node and of all nodes. */
+public final class AuditQueryResource {
+    private static final Duration DEFAULT_PERIOD = Duration.ofDays(30);
+
+    /** Enough for a position in the log of each node. */
+    private static final int MAX_CURSOR_CHARS = 2_048;
+
+    /**
+     * The filters are those of {@link Search}.
+     *
+     * @param since ISO 8601
+     * @param until ISO 8601
+     * @param node the only node to ask; not for {@code audit.search}
+     */
+    record SearchRequest(
+            @Nullable String since,
+            @Nullable String until,
+            @Nullable String node,
+            @Nullable String actor,
+            @Nullable String application,
+            @Nullable String operator,
+            @Nullable String operation,
+            @Nullable String result,
+            @Nullable Integer slot,
+            @Nullable String token,
+            @Nullable String key,
+            @Nullable String object,
+            @Nullable String cursor,
+            @Nullable Integer limit) {
+        Search search() {
+            return new Search(
+                    time(since),
+                    time(until),
+                    actor,
+                    operation,
+                    result,
+                    slot,
+                    object,
+                    new Search.Names(application, operator, token, key));
+        }
+    }
+
+    /** @param next the cursor of the next page; absent on the last */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Records(
+            String node,
+            List<RecordEntry> records,
+            @Nullable String next) {}
+
+    /**
+     * @param records may be fewer than the limit, even none, although there is a next page
+     * @param next the cursor of the next page; absent on the last
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ClusterRecords(
+            List<RecordEntry> records,
+            List<LogCoverage> nodes,
+            @Nullable String next) {}
+
+    /**
+     * @param since ISO 8601; by default 30 days before the end
+     * @param until ISO 8601; by default now
+     * @param cursor continues a report on the node that began it; the other fields are then ignored
+     */
+    record KeyUsageRequest(
+            @Nullable String label,
+            @Nullable String token,
+            @Nullable Integer slot,
+            @Nullable String handle,
+            @Nullable String since,
+            @Nullable String until,
+            @Nullable String cursor)
+            implements Route.OnRecord {}
+
+    private final NodeAccess access;
+
+    public AuditQueryResource(NodeAccess access) {
+        this.access = access;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(
+                        AdminOperation.AUDIT_SEARCH,
+                        SearchRequest.class,
+                        Records.class,
+                        call -> withTimes(() -> records(call.request()))),
+                new Route<>(
+                        AdminOperation.AUDIT_SEARCH_CLUSTER,
+                        SearchRequest.class,
+                        ClusterRecords.class,
+                        call -> inCluster(logs -> clusterRecords(logs, call.request()))),
+                new Route<>(
+                        AdminOperation.AUDIT_KEY_USAGE,
+                        KeyUsageRequest.class,
+                        KeyUsageDocument.class,
+                        call -> inCluster(logs -> keyUsage(logs.reports(), call.request()))));
+    }
+
+    private <R> RouteResult<R> inCluster(Function<ClusterLogs, RouteResult<R>> next) {
+        ClusterLogs logs = access.audit().cluster();
+        return logs.isConnected() ? withTimes(() -> next.apply(logs)) : ServingNode.unavailable();
+    }
+
+    private static <R> RouteResult<R> withTimes(Supplier<RouteResult<R>> next) {
+        try {
+            return next.get();
+        } catch (DateTimeException e) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST, "Invalid time. Use the format 2026-12-18T19:00:00Z.");
+        }
+    }
+
+    private static @Nullable Instant time(@Nullable String text) {
+        if (text != null && !text.matches("\\d{4}-.*")) {
+            throw new DateTimeException("not a year of four digits");
+        }
+        return text == null ? null : Instant.parse(text);
+    }
+
+    private RouteResult<Records> records(SearchRequest request) {
+        Optional<Long> before = Cursor.position(request.cursor(), Long.MAX_VALUE, Long::valueOf);
+        Optional<Integer> limit = Cursor.limit(request.limit());
+        if (before.isEmpty() || limit.isEmpty()) {
+            return Cursor.refused();
+        }
+        if (request.node() != null) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST,
+                    "To select a node, use " + AdminOperation.AUDIT_SEARCH_CLUSTER.path() + ".");
+        }
+        try {
+            AuditFiles.Page page = access.audit().files().newest(request.search(), before.get(), limit.get());
+            return RouteResult.of(new Records(
+                    access.self().node(),
+                    page.records().stream().map(RecordEntry::of).toList(),
+                    page.next() == AuditFiles.Page.NO_MORE ? null : Cursor.of(Long.toString(page.next()))));
+        } catch (IOException e) {
+            return AuditResource.unreadable(e);
+        }
+    }
+
+    private static RouteResult<ClusterRecords> clusterRecords(ClusterLogs logs, SearchRequest request) {
+        String node = request.node();
+        if (node != null && !logs.nodes().contains(node)) {
+            return Parameters.noSuch("node");
+        }
+        Optional<MergedSearch.Position> position = Cursor.position(
+                request.cursor(),
+                MAX_CURSOR_CHARS,
+                MergedSearch.Position.start(node == null ? logs.nodes() : List.of(node)),
+                MergedSearch.Position::parse);
+        Optional<Integer> limit = Cursor.limit(request.limit());
+        if (position.isEmpty() || limit.isEmpty()) {
+            return Cursor.refused();
+        }
+        MergedSearch.Page page = MergedSearch.page(logs, request.search(), position.get(), limit.get());
+        return RouteResult.of(new ClusterRecords(
+                page.records().stream().map(RecordEntry::of).toList(),
+                page.nodes(),
+                page.next().map(next -> Cursor.of(next.text())).orElse(null)));
+    }
+
+    private static RouteResult<KeyUsageDocument> keyUsage(KeyUsageReports reports, KeyUsageRequest request) {
+        if (request.cursor() != null) {
+            return reports.resume(request.cursor())
+                    .map(AuditQueryResource::document)
+                    .orElseGet(() -> RouteResult.refused(
+                            ProblemKind.NOT_FOUND, "This node no longer has the report. Start it again."));
+        }
+        Instant until = Optional.ofNullable(time(request.until())).orElseGet(Instant::now);
+        Instant since = Optional.ofNullable(time(request.since())).orElseGet(() -> until.minus(DEFAULT_PERIOD));
+        KeyQuery query;
+        try {
+            query = new KeyQuery(request.label(), request.token(), request.slot(), request.handle(), since, until);
+        } catch (IllegalArgumentException e) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+        }
+        return document(reports.begin(query));
+    }
+
+    private static RouteResult<KeyUsageDocument> document(KeyUsageReports.Progress progress) {
+        return RouteResult.of(KeyUsageDocument.of(progress.report(), progress.next()));
+    }
+}

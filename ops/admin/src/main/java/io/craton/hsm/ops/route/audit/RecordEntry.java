@@ -1,0 +1,45 @@
+package io.craton.hsm.ops.route.audit;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.formats.record.AuditRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An audit record. If both {@code application} and {@code operator} are absent, the node itself acted.
+ *
+ * @param application the ID of the process
+ * @param line the original record, over which the hash chain is computed
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RecordEntry(
+        String node,
+        long sequence,
+        String time,
+        @Nullable String application,
+        @Nullable String applicationName,
+        @Nullable String operator,
+        @Nullable String source,
+        String operation,
+        List<Detail> details,
+        String result,
+        String line) {
+    public record Detail(String name, String value) {}
+
+    public static RecordEntry of(AuditRecord record) {
+        return new RecordEntry(
+                record.node(),
+                record.sequence(),
+                record.time().toString(),
+                record.actor().path("application").textValue(),
+                record.actor().path("name").textValue(),
+                record.actor().path("operator").textValue(),
+                record.actor().path("source").textValue(),
+                record.operation(),
+                record.details().properties().stream()
+                        .map(it -> new Detail(it.getKey(), it.getValue().asText()))
+                        .toList(),
+                record.result(),
+                record.line());
+    }
+}

@@ -1,0 +1,308 @@
+package io.craton.hsm.ops.route.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.backup.BackupException;
+import io.craton.hsm.ops.backup.BackupName;
+import io.craton.hsm.ops.backup.BackupSchedule;
+import io.craton.hsm.ops.backup.BackupScheduler;
+import io.craton.hsm.ops.backup.BackupStore;
+import io.craton.hsm.ops.backup.Backups;
+import io.craton.hsm.ops.backup.Manifest;
+import io.craton.hsm.ops.backup.Retention;
+import io.craton.hsm.ops.backup.StoredBackups;
+import io.craton.hsm.ops.config.BackupSettings;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.FilePart;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and schedules cluster backups, and lists, downloads, verifies and expires those in this node's destination. */
+public final class BackupResource {
+    /** The most backups in one response. */
+    private static final int MAX_SHOWN = 1_000;
+
+    /** @param local keep the backup on this node, whatever the configured destination */
+    record BackupRequest(@Nullable Boolean local) implements Route.OnRecord {}
+
+    /**
+     * @param node the node that created the backup
+     * @param file the path on that node, or the address in a bucket
+     * @param created ISO 8601
+     */
+    record Backup(String name, String node, String file, long bytes, String created, List<Group> groups) {}
+
+    /** @param index the index of the last log entry in the backup */
+    record Group(String name, long term, long index) {}
+
+    record StoredBackup(String name, String created, long bytes) {}
+
+    /**
+     * @param intervalSeconds 0 if no backups are scheduled
+     * @param next the start of the next period; absent until the cluster is upgraded
+     * @param problem why the latest scheduled attempt failed
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Schedule(
+            long intervalSeconds,
+            long offsetSeconds,
+            int keepCount,
+            long keepDays,
+            @Nullable String next,
+            @Nullable String problem,
+            String words) {}
+
+    /**
+     * Whatever is absent stays as it is.
+     *
+     * @param intervalSeconds 0 to make no scheduled backups
+     * @param offsetSeconds shifts the periods from multiples of the interval, in UTC
+     * @param keepCount the newest intact backups that never expire
+     * @param keepDays the age below which backups never expire; if both are 0, none expires
+     */
+    record ScheduleRequest(
+            @Nullable Integer intervalSeconds,
+            @Nullable Integer offsetSeconds,
+            @Nullable Integer keepCount,
+            @Nullable Integer keepDays)
+            implements Route.OnRecord {
+        /** @throws IllegalArgumentException if a value is out of range */
+        BackupSchedule appliedTo(BackupSchedule now) {
+            return new BackupSchedule(
+                    true,
+                    Objects.requireNonNullElse(intervalSeconds, now.intervalSeconds()),
+                    Objects.requireNonNullElse(offsetSeconds, now.offsetSeconds()),
+                    Objects.requireNonNullElse(keepCount, now.keepCount()),
+                    Objects.requireNonNullElse(keepDays, now.keepDays()));
+        }
+    }
+
+    /** @param backups the newest of {@code total} backups, the newest first */
+    record BackupList(String node, String destination, Schedule schedule, int total, List<StoredBackup> backups) {}
+
+    /** @param node the node that created the backup */
+    record Verified(String name, String node, String version, String created, List<Group> groups, String words) {}
+
+    /** Without {@code keepCount} and {@code keepDays}, those of the schedule apply. */
+    record ExpireRequest(
+            @Nullable Integer keepCount,
+            @Nullable Integer keepDays,
+            @Nullable Boolean dryRun) implements Route.OnRecord {}
+
+    /** @param expired the newest of {@code count} expired backups */
+    record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words) {}
+
+    private interface Work<R> {
+        RouteResult<R> with(BackupScheduler service) throws BackupException, UnavailableException;
+    }
+
+    private final NodeAccess access;
+
+    public BackupResource(NodeAccess access) {
+        this.access = access;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(AdminOperation.BACKUP_CREATE, BackupRequest.class, Backup.class, this::create, 201)
+                        .describedAs(_ -> "Write a backup of all tokens to a file on node "
+                                + ChangeSummary.quote(access.self().node())),
+                new Route<>(AdminOperation.BACKUP_LIST, Nothing.class, BackupList.class, _ -> run(this::list)),
+                new Route<>(AdminOperation.BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download),
+                new Route<>(AdminOperation.BACKUP_VERIFY, Nothing.class, Verified.class, this::verify),
+                new Route<>(AdminOperation.BACKUP_EXPIRE, ExpireRequest.class, Expired.class, this::expire)
+                        .describedBy(this::describeExpiry),
+                new Route<>(
+                                AdminOperation.BACKUP_SCHEDULE_SET,
+                                ScheduleRequest.class,
+                                Schedule.class,
+                                call -> checked(call.request())
+                                        .then(request -> run(service ->
+                                                RouteResult.of(view(service, service.change(request::appliedTo))))))
+                        .describedBy(call -> checked(call.request()).then(this::describeSchedule)));
+    }
+
+    private static RouteResult<ScheduleRequest> checked(ScheduleRequest request) {
+        try {
+            var _ = request.appliedTo(BackupSchedule.NONE);
+            return RouteResult.of(request);
+        } catch (IllegalArgumentException e) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private RouteResult<ChangeSummary> describeSchedule(ScheduleRequest request) {
+        return run(service -> {
+            BackupSchedule now = service.schedule();
+            return RouteResult.of(ChangeSummary.of("Change the backup schedule from (" + now.words() + ") to ("
+                    + request.appliedTo(now).words() + ")"));
+        });
+    }
+
+    private static Schedule view(BackupScheduler service, BackupSchedule schedule) {
+        String problem = service.latest().problem();
+        return new Schedule(
+                schedule.intervalSeconds(),
+                schedule.offsetSeconds(),
+                schedule.keepCount(),
+                schedule.keepDays(),
+                service.next().map(Instant::toString).orElse(null),
+                problem.isEmpty() ? null : problem,
+                "Schedule: " + schedule.words() + ".");
+    }
+
+    private RouteResult<Backup> create(ApiCall<BackupRequest> call) {
+        return run(service -> {
+            Backups.Backup created =
+                    service.backups().make(Boolean.TRUE.equals(call.request().local()));
+            return RouteResult.of(new Backup(
+                    created.name().toString(),
+                    access.self().node(),
+                    created.location(),
+                    created.bytes(),
+                    created.name().created().toString(),
+                    created.groups().stream()
+                            .map(it -> new Group(it.group().toString(), it.term(), it.index()))
+                            .toList()));
+        });
+    }
+
+    private RouteResult<BackupList> list(BackupScheduler service) throws BackupException {
+        StoredBackups stored = service.backups().stored();
+        List<BackupStore.Entry> all = stored.list();
+        Schedule schedule = view(service, latestSchedule(service));
+        return RouteResult.of(
+                new BackupList(access.self().node(), stored.location(), schedule, all.size(), shown(all)));
+    }
+
+    private static BackupSchedule latestSchedule(BackupScheduler service) {
+        try {
+            return service.schedule();
+        } catch (UnavailableException e) {
+            // The list is needed most when there is no majority.
+            return service.knownSchedule();
+        }
+    }
+
+    private static List<StoredBackup> shown(List<BackupStore.Entry> entries) {
+        return entries.stream()
+                .limit(MAX_SHOWN)
+                .map(it -> new StoredBackup(
+                        it.name().toString(), it.name().created().toString(), it.bytes()))
+                .toList();
+    }
+
+    private RouteResult<FilePart> download(ApiCall<FilePart.From> call) {
+        return call.request()
+                .checked()
+                .then(offset -> run(service -> {
+                    StoredBackups stored = service.backups().stored();
+                    Optional<BackupName> name = stored.named(call.parameter("backup"));
+                    return name.isEmpty()
+                            ? Parameters.noSuch("backup")
+                            : RouteResult.of(FilePart.of(stored.read(name.get(), offset)));
+                }));
+    }
+
+    private RouteResult<Verified> verify(ApiCall<Nothing> call) {
+        return run(service -> {
+            StoredBackups stored = service.backups().stored();
+            Optional<BackupName> name = stored.named(call.parameter("backup"));
+            if (name.isEmpty()) {
+                return Parameters.noSuch("backup");
+            }
+            Manifest manifest = stored.verify(name.get());
+            return RouteResult.of(new Verified(
+                    name.get().toString(),
+                    manifest.node(),
+                    manifest.version(),
+                    manifest.created(),
+                    manifest.groups().stream()
+                            .map(it -> new Group(it.name(), it.term(), it.index()))
+                            .toList(),
+                    name.get() + " is intact, and the cluster key of this node opens it."));
+        });
+    }
+
+    private RouteResult<Retention> retention(ExpireRequest request) {
+        return run(service -> {
+            int count = Objects.requireNonNullElse(request.keepCount(), 0);
+            int days = Objects.requireNonNullElse(request.keepDays(), 0);
+            Retention retention = request.keepCount() == null && request.keepDays() == null
+                    ? service.schedule().retention()
+                    : new Retention(count, Duration.ofDays(days));
+            return retention.keepsAll() || Math.min(count, days) < 0 || Math.max(count, days) > BackupSettings.MAX_KEEP
+                    ? RouteResult.refused(
+                            ProblemKind.MALFORMED_REQUEST,
+                            "Specify how many backups or days to keep (1 to " + BackupSettings.MAX_KEEP
+                                    + "), or set them with 'craton-admin backup schedule'.")
+                    : RouteResult.of(retention);
+        });
+    }
+
+    private RouteResult<ChangeSummary> describeExpiry(ApiCall<ExpireRequest> call) {
+        return retention(call.request())
+                .then(retention -> run(service -> RouteResult.of(ChangeSummary.of(
+                        (Boolean.TRUE.equals(call.request().dryRun()) ? "List" : "Delete") + " all backups in "
+                                + ChangeSummary.quote(service.backups().stored().location())
+                                + " except the newest " + Math.max(1, retention.count())
+                                + (retention.age().isZero()
+                                        ? ""
+                                        : " and those of the last "
+                                                + ChangeSummary.count(
+                                                        retention.age().toDays(), "day"))))));
+    }
+
+    private RouteResult<Expired> expire(ApiCall<ExpireRequest> call) {
+        boolean isDryRun = Boolean.TRUE.equals(call.request().dryRun());
+        return retention(call.request())
+                .then(retention -> run(service -> {
+                    StoredBackups.Expiry expiry = service.backups().expire(retention, isDryRun);
+                    int count = expiry.expired().size();
+                    String words = (isDryRun ? "Would delete " : "Deleted ") + ChangeSummary.count(count, "backup")
+                            + (isDryRun ? " and keep " : " and kept ") + expiry.kept() + "."
+                            + expiry.intact()
+                                    .map(name -> " " + name + " is intact.")
+                                    .orElse("");
+                    return RouteResult.of(new Expired(isDryRun, count, expiry.kept(), shown(expiry.expired()), words));
+                }));
+    }
+
+    private <R> RouteResult<R> run(Work<R> work) {
+        Optional<BackupScheduler> service = access.backups();
+        try {
+            return service.isEmpty() ? ServingNode.unavailable() : work.with(service.get());
+        } catch (BackupException e) {
+            return refused(e);
+        } catch (UnavailableException e) {
+            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+        }
+    }
+
+    /** A problem with the content of a file has no cause, unlike a failure of the node or of the storage. */
+    static <R> RouteResult<R> refused(BackupException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return RouteResult.refused(
+                switch (failure.getCause()) {
+                    case null -> ProblemKind.CONFLICT;
+                    case NoSuchFileException _ -> ProblemKind.NOT_FOUND;
+                    case UnavailableException _ -> ProblemKind.UNAVAILABLE;
+                    case Throwable _ -> ProblemKind.STORAGE_FAILED;
+                },
+                Character.toUpperCase(message.charAt(0)) + message.substring(1) + ".");
+    }
+}

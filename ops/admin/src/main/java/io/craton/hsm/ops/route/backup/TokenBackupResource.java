@@ -1,0 +1,284 @@
+package io.craton.hsm.ops.route.backup;
+
+import static io.craton.hsm.ops.route.ChangeSummary.count;
+import static io.craton.hsm.ops.route.ChangeSummary.quote;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.backup.BackupException;
+import io.craton.hsm.ops.backup.TokenBackupFiles;
+import io.craton.hsm.ops.backup.TokenBackupKey;
+import io.craton.hsm.ops.backup.TokenBackups;
+import io.craton.hsm.ops.backup.TokenManifest;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.FaultText;
+import io.craton.hsm.ops.route.FilePart;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.Problem;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.token.RecoveryResource;
+import io.craton.hsm.ops.route.token.SlotReader;
+import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.TokenWords;
+import java.nio.CharBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the backup of one token. Anyone who can open it has all keys of the token, including those that are not
+ * extractable. It therefore needs the consent of the node's configuration, both PINs, and an approval ({@link
+ * SeparationOfDuties}).
+ */
+public final class TokenBackupResource {
+    /**
+     * Either {@code passphrase}, or {@code threshold} and {@code shares}.
+     *
+     * @param shares how many shares to create
+     */
+    record TokenBackupRequest(
+            Pin soPin,
+            Pin userPin,
+            @Nullable Pin passphrase,
+            @Nullable Integer threshold,
+            @Nullable Integer shares) implements Route.OnRecord {}
+
+    /**
+     * @param digest the SHA-256 of the file, under which the caller can download it from this node for an hour
+     * @param omitted the number of stateful private keys that were left out
+     * @param shares returned only once, and stored nowhere
+     */
+    record TokenBackup(
+            String digest,
+            String label,
+            String serial,
+            int objects,
+            int omitted,
+            @Route.Unrecorded List<String> shares,
+            String words)
+            implements Route.NotCached, Route.ResultOnRecord {}
+
+    /** Anyone who has the file can try passphrases without limit, so a PIN of the usual length is not enough. */
+    private static final int MIN_PASSPHRASE = 16;
+
+    private static final int MIN_DIFFERENT = 8;
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
+
+    private final NodeAccess node;
+    private final TokenBackupFiles files;
+    private final boolean isAllowed;
+
+    public TokenBackupResource(NodeAccess node, TokenBackupFiles files, boolean isAllowed) {
+        this.node = node;
+        this.files = files;
+        this.isAllowed = isAllowed;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(
+                                AdminOperation.TOKEN_BACKUP,
+                                TokenBackupRequest.class,
+                                TokenBackup.class,
+                                call -> token(call).then(token -> create(token, call)),
+                                201)
+                        .describedBy(call ->
+                                token(call).then(token -> token.summary(_ -> describe(token, call.request())))),
+                new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download));
+    }
+
+    static RouteResult<TokenBackups> service(NodeAccess node) {
+        return node.tokenBackups().map(RouteResult::of).orElseGet(ServingNode::unavailable);
+    }
+
+    private static String describe(TokenWords token, TokenBackupRequest request) {
+        return "Export all keys of " + token.name() + ", including those that are not extractable, to a backup that "
+                + (request.passphrase() == null
+                        ? request.threshold() + " of " + request.shares()
+                                + " shares open; the requester gets all shares"
+                        : "the requester's passphrase opens");
+    }
+
+    private RouteResult<TokenWords> token(ApiCall<TokenBackupRequest> call) {
+        if (!isAllowed) {
+            return RouteResult.refused(
+                    ProblemKind.CONFLICT,
+                    "Token backups export keys that are not extractable, and are disabled on this node. To allow"
+                            + " them, set backup.token-backups = true in its configuration.");
+        }
+        return protection(call.request())
+                .then(_ -> service(node))
+                .then(_ -> SlotResource.inSlot(
+                        call,
+                        slot -> new SlotReader(node)
+                                .token(slot, call)
+                                .then(token -> token.initialized()
+                                        ? RouteResult.of(new TokenWords(slot.value(), token))
+                                        : RouteResult.refused(
+                                                ProblemKind.CONFLICT, "Slot " + slot.value() + " has no token."))));
+    }
+
+    private static RouteResult<TokenBackupRequest> protection(TokenBackupRequest request) {
+        Integer threshold = request.threshold();
+        Integer shares = request.shares();
+        Pin passphrase = request.passphrase();
+        if (passphrase != null && threshold == null && shares == null) {
+            return isWeak(passphrase, request)
+                    ? RouteResult.refused(
+                            ProblemKind.MALFORMED_REQUEST,
+                            "The passphrase must have at least " + MIN_PASSPHRASE + " characters, " + MIN_DIFFERENT
+                                    + " of them different, and must not be a PIN of the token: it can be guessed offline.")
+                    : RouteResult.of(request);
+        }
+        if (passphrase != null || threshold == null || shares == null) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST,
+                    "Specify either a passphrase, or a threshold and a number of shares.");
+        }
+        try {
+            ShareSet.requireSizes(threshold, shares);
+            return RouteResult.of(request);
+        } catch (IllegalArgumentException e) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Invalid shares: " + e.getMessage() + ".");
+        }
+    }
+
+    /** Applications know the user PIN, and must not be able to open the backup with it. */
+    private static boolean isWeak(Pin passphrase, TokenBackupRequest request) {
+        List<char[]> all = Stream.of(passphrase, request.soPin(), request.userPin())
+                .map(Pin::copy)
+                .toList();
+        try {
+            char[] own = all.getFirst();
+            return own.length < MIN_PASSPHRASE
+                    || CharBuffer.wrap(own).chars().distinct().count() < MIN_DIFFERENT
+                    || all.stream().skip(1).anyMatch(pin -> Arrays.equals(pin, own));
+        } finally {
+            all.forEach(copy -> Arrays.fill(copy, '\0'));
+        }
+    }
+
+    private RouteResult<TokenBackup> create(TokenWords token, ApiCall<TokenBackupRequest> call) {
+        return service(node)
+                .then(backups -> ServingNode.hsm(node, hsm -> {
+                    OperatorApplication operator =
+                            new OperatorApplication(hsm, call.caller().id());
+                    RouteResult<TokenState> state;
+                    try {
+                        state = logIn(hsm, operator, token.id(), call)
+                                .then(_ -> RouteResult.of(
+                                        backups.tokens().read(token.id(), operator.application(), deadline()),
+                                        it -> it));
+                    } finally {
+                        operator.leave(node, token.id(), deadline());
+                    }
+                    return state.then(it -> it.identity().orElseThrow().serial().equals(token.serial())
+                            ? write(backups, it, hsm, call)
+                            : RecoveryResource.refused(Fault.ACTION_PROHIBITED));
+                }));
+    }
+
+    /** Each step has its own time, because it may follow slow PIN checks or the reading of a large file. */
+    static long deadline() {
+        return System.nanoTime() + STEP_TIMEOUT.toNanos();
+    }
+
+    /** Wrong PINs are counted, and lock the PIN, as in any other login. */
+    private static RouteResult<Outcome.Unit> logIn(
+            HsmService hsm, OperatorApplication operator, SlotId slot, ApiCall<TokenBackupRequest> call) {
+        Outcome<SessionHandle> opened = hsm.ask(operator.next(deadline()), new HsmRequest.OpenSession(slot, true));
+        return RouteResult.of(opened, it -> it)
+                .then(session -> checked(
+                                "SO PIN",
+                                hsm.ask(
+                                                operator.next(deadline()),
+                                                new HsmRequest.Login(
+                                                        session,
+                                                        Role.SECURITY_OFFICER,
+                                                        call.request().soPin().into(hsm.secrets())))
+                                        .flatMap(_ ->
+                                                hsm.ask(operator.next(deadline()), new HsmRequest.Logout(session))))
+                        .then(_ -> checked(
+                                "user PIN",
+                                hsm.ask(
+                                        operator.next(deadline()),
+                                        new HsmRequest.Login(
+                                                session,
+                                                Role.USER,
+                                                call.request().userPin().into(hsm.secrets()))))));
+    }
+
+    private static RouteResult<Outcome.Unit> checked(String pin, Outcome<Outcome.Unit> login) {
+        return login instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+                ? new RouteResult.Refused<>(
+                        Problem.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault)))
+                : RouteResult.of(Outcome.Unit.UNIT);
+    }
+
+    private RouteResult<TokenBackup> write(
+            TokenBackups backups, TokenState state, HsmService hsm, ApiCall<TokenBackupRequest> call) {
+        AtomicReference<TokenManifest> written = new AtomicReference<>();
+        try (TokenBackupKey key = key(backups, hsm, call.request())) {
+            String digest = files.create(
+                    call.caller().id().toString(),
+                    out -> written.set(backups.write(state, key, out)),
+                    file -> backups.verify(file, key));
+            TokenManifest it = Objects.requireNonNull(written.get());
+            return RouteResult.of(new TokenBackup(
+                    digest,
+                    it.label(),
+                    it.serial(),
+                    it.objects(),
+                    it.omitted(),
+                    key.shares(),
+                    "The backup of token " + quote(it.label()) + " has " + count(it.objects(), "object") + "."
+                            + (it.omitted() == 0
+                                    ? ""
+                                    : " It omits " + count(it.omitted(), "stateful private key") + ".")));
+        } catch (BackupException e) {
+            return BackupResource.refused(e);
+        }
+    }
+
+    private static TokenBackupKey key(TokenBackups backups, HsmService hsm, TokenBackupRequest request) {
+        Pin passphrase = request.passphrase();
+        if (passphrase == null) {
+            return TokenBackupKey.withShares(
+                    backups.crypto(),
+                    Objects.requireNonNull(request.threshold()),
+                    Objects.requireNonNull(request.shares()));
+        }
+        try (Secret secret = passphrase.into(hsm.secrets())) {
+            return TokenBackupKey.withPassphrase(backups.crypto(), secret);
+        }
+    }
+
+    private RouteResult<FilePart> download(ApiCall<FilePart.From> call) {
+        return call.request().checked().then(offset -> {
+            try {
+                return RouteResult.of(
+                        FilePart.of(files.read(call.caller().id().toString(), call.parameter("digest"), offset)));
+            } catch (BackupException e) {
+                return BackupResource.refused(e);
+            }
+        });
+    }
+}

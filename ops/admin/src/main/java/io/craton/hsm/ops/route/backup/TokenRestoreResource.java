@@ -1,0 +1,220 @@
+package io.craton.hsm.ops.route.backup;
+
+import static io.craton.hsm.ops.route.ChangeSummary.count;
+import static io.craton.hsm.ops.route.ChangeSummary.quote;
+
+import io.craton.hsm.actors.seal.NewPinSealer;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.backup.BackupException;
+import io.craton.hsm.ops.backup.TokenBackupFiles;
+import io.craton.hsm.ops.backup.TokenBackupKey;
+import io.craton.hsm.ops.backup.TokenBackups;
+import io.craton.hsm.ops.backup.TokenManifest;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.FilePart;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Done;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.token.RecoveryResource;
+import io.craton.hsm.ops.route.token.SlotReader;
+import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.SlotView;
+import io.craton.hsm.ops.route.token.TokenLabels;
+import io.craton.hsm.ops.route.token.TokenResource;
+import io.craton.hsm.ops.route.token.TokenWords;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Receives the backup of a token, and restores it into an empty slot. */
+public final class TokenRestoreResource {
+    /** @param data base64 texts whose bytes follow each other; the API limits the length of each */
+    record UploadRequest(Long offset, List<String> data) {}
+
+    /**
+     * Either {@code passphrase} or {@code shares}.
+     *
+     * @param digest the SHA-256 of the file that the caller has uploaded to this node
+     * @param shares separated by commas
+     * @param label by default the one in the backup
+     * @param soPin a new PIN, like {@code userPin}
+     * @param dryRun check everything, and change nothing
+     */
+    record TokenRestoreRequest(
+            String digest,
+            @Nullable Pin passphrase,
+            @Nullable Pin shares,
+            @Nullable String label,
+            Pin soPin,
+            Pin userPin,
+            @Nullable Boolean dryRun)
+            implements Route.OnRecord {}
+
+    /** @param created when the backup was created, in the cluster {@code cluster} */
+    record TokenRestored(
+            int slot, String label, String serial, int objects, String cluster, String created, String words)
+            implements Route.ResultOnRecord {}
+
+    /** A backup that has been opened and verified. */
+    private record Opened(TokenBackups service, Path file, TokenBackupKey key, TokenManifest manifest) {}
+
+    private final NodeAccess node;
+    private final TokenBackupFiles files;
+    private final SlotReader slots;
+    private final int minPinBytes;
+
+    /** @param minPinBytes this node's minimum length for all tokens */
+    public TokenRestoreResource(NodeAccess node, TokenBackupFiles files, int minPinBytes) {
+        this.minPinBytes = minPinBytes;
+        this.node = node;
+        this.files = files;
+        this.slots = new SlotReader(node);
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(AdminOperation.TOKEN_BACKUP_UPLOAD, UploadRequest.class, Done.class, this::upload),
+                new Route<>(
+                                AdminOperation.TOKEN_RESTORE,
+                                TokenRestoreRequest.class,
+                                TokenRestored.class,
+                                call -> emptySlot(call).then(slot -> open(slot, call)))
+                        .describedBy(call ->
+                                emptySlot(call).then(slot -> slot.summary(_ -> describe(slot, call.request())))));
+    }
+
+    private RouteResult<Done> upload(ApiCall<UploadRequest> call) {
+        return new FilePart.From(call.request().offset())
+                .checked()
+                .then(offset -> TokenBackupResource.service(node).then(_ -> {
+                    try {
+                        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+                        call.request()
+                                .data()
+                                .forEach(text -> bytes.writeBytes(
+                                        Base64.getDecoder().decode(Objects.requireNonNullElse(text, "?"))));
+                        files.write(
+                                call.caller().id().toString(), call.parameter("digest"), offset, bytes.toByteArray());
+                        return RouteResult.of(Done.DONE);
+                    } catch (IllegalArgumentException e) {
+                        return RouteResult.refused(
+                                ProblemKind.MALFORMED_REQUEST, "The field 'data' must be a list of base64 texts.");
+                    } catch (BackupException e) {
+                        return BackupResource.refused(e);
+                    }
+                }));
+    }
+
+    private static boolean isDryRun(TokenRestoreRequest request) {
+        return Boolean.TRUE.equals(request.dryRun());
+    }
+
+    private static String describe(TokenWords slot, TokenRestoreRequest request) {
+        return (isDryRun(request) ? "Check, without restoring it, " : "Restore ")
+                + "the token backup with the SHA-256 " + quote(request.digest()) + " in slot " + slot.slot()
+                + ", with new PINs"
+                + TokenWords.clause("existing grants give access to", TokenResource.permitted(slot));
+    }
+
+    private RouteResult<TokenWords> emptySlot(ApiCall<TokenRestoreRequest> call) {
+        if ((call.request().passphrase() == null) == (call.request().shares() == null)) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Specify either a passphrase or shares.");
+        }
+        return TokenBackupResource.service(node)
+                .then(_ -> SlotResource.inSlot(
+                        call,
+                        slot -> slots.token(slot, call)
+                                .then(token -> token.initialized()
+                                        ? RouteResult.refused(
+                                                ProblemKind.CONFLICT, "Slot " + slot.value() + " is not empty.")
+                                        : RouteResult.of(new TokenWords(slot.value(), token)))));
+    }
+
+    private RouteResult<TokenRestored> open(TokenWords slot, ApiCall<TokenRestoreRequest> call) {
+        TokenRestoreRequest request = call.request();
+        Pin given = Objects.requireNonNull(request.shares() == null ? request.passphrase() : request.shares());
+        return TokenBackupResource.service(node).then(service -> {
+            try (TokenBackupFiles.Taken file = files.take(call.caller().id().toString(), request.digest());
+                    Secret secret = given.into(service.crypto().secrets());
+                    TokenBackupKey key =
+                            TokenBackupKey.of(service.crypto(), file.path(), secret, request.shares() != null)) {
+                Opened opened = new Opened(service, file.path(), key, service.verify(file.path(), key));
+                return label(slot, opened.manifest(), call).then(label -> restore(opened, slot, label, call));
+            } catch (BackupException e) {
+                return BackupResource.refused(e);
+            }
+        });
+    }
+
+    /** A second copy of a token in one cluster would escape the states and limits that its keys got since the backup. A dry run passes, so that you can check a backup before you delete its token. */
+    private RouteResult<String> label(TokenWords slot, TokenManifest manifest, ApiCall<TokenRestoreRequest> call) {
+        String label = Objects.requireNonNullElse(call.request().label(), manifest.label());
+        return slots.all(call.withDeadline(TokenBackupResource.deadline())).then(all -> {
+            for (SlotView other : all) {
+                if (other.token() != null
+                        && manifest.serial().equals(other.token().serial())) {
+                    return isDryRun(call.request())
+                            ? RouteResult.of(label)
+                            : RouteResult.refused(
+                                    ProblemKind.CONFLICT,
+                                    "This token still exists in slot " + other.slot()
+                                            + ". Delete it first, or restore the backup in another cluster.");
+                }
+            }
+            return TokenLabels.checkAll(label, slot.slot(), all).then(_ -> RouteResult.of(label));
+        });
+    }
+
+    private RouteResult<TokenRestored> restore(
+            Opened backup, TokenWords slot, String label, ApiCall<TokenRestoreRequest> call) {
+        TokenManifest manifest = backup.manifest();
+        int minimum = Math.max(manifest.minPinLength(), minPinBytes);
+        return ServingNode.hsm(node, hsm -> {
+            try (Secret soPin = call.request().soPin().into(hsm.secrets());
+                    Secret userPin = call.request().userPin().into(hsm.secrets())) {
+                if (!NewPinSealer.check(soPin, minimum)
+                        .flatMap(_ -> NewPinSealer.check(userPin, minimum))
+                        .isDone()) {
+                    return new RouteResult.Refused<>(SlotResource.wrongLength(minimum));
+                }
+                if (isDryRun(call.request())) {
+                    return RouteResult.of(result("Would restore", slot, label, manifest));
+                }
+                RequestId by = new OperatorApplication(hsm, call.caller().id()).request();
+                TokenBackups.Target target = new TokenBackups.Target(slot.id(), by, label, soPin, userPin);
+                return backup.service().restore(backup.file(), backup.key(), manifest, target)
+                                instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+                        ? RecoveryResource.refused(fault)
+                        : RouteResult.of(result("Restored", slot, label, manifest));
+            } catch (BackupException e) {
+                return BackupResource.refused(e);
+            }
+        });
+    }
+
+    private static TokenRestored result(String verb, TokenWords slot, String label, TokenManifest it) {
+        return new TokenRestored(
+                slot.slot(),
+                label,
+                it.serial(),
+                it.objects(),
+                it.cluster(),
+                it.created(),
+                verb + " token " + quote(label) + " with " + count(it.objects(), "object") + " in slot " + slot.slot()
+                        + ", as it was in " + it.cluster() + " at " + it.created()
+                        + TokenWords.clause("existing grants give access to", TokenResource.permitted(slot))
+                        + ". Keys with usage limits are blocked until you set their counts.");
+    }
+}

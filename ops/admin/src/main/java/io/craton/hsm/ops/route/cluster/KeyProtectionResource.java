@@ -1,0 +1,275 @@
+package io.craton.hsm.ops.route.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.keyring.KeyLock;
+import io.craton.hsm.core.keyring.KeyProtection;
+import io.craton.hsm.core.keyring.ProtectionMethod;
+import io.craton.hsm.core.keyring.ProtectionState;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.shares.InvalidShareException;
+import io.craton.hsm.core.shares.Share;
+import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.crypto.seal.KeyLocks;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.keyring.KeyProtectionService;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and switches the protection of the cluster key files. */
+public final class KeyProtectionResource {
+    /** A stolen key file can be attacked offline, so a passphrase must be much longer than a PIN. */
+    static final int MIN_PASSPHRASE_CHARACTERS = 16;
+
+    /** {@code craton-admin unseal} reads no more. */
+    static final int MAX_PASSPHRASE_BYTES = 1024;
+
+    private final NodeAccess node;
+
+    public KeyProtectionResource(NodeAccess node) {
+        this.node = node;
+    }
+
+    /**
+     * A device also needs a passphrase or shares, for recovery.
+     *
+     * @param shareSet the public description of the shares, in hexadecimal
+     * @param shares at least the threshold, separated by commas
+     */
+    record Switch(
+            String method,
+            @Nullable Pin passphrase,
+            @Nullable String shareSet,
+            @Nullable Pin shares) {}
+
+    /**
+     * @param generation the number of switches so far
+     * @param recovery with a device: {@code passphrase} or {@code shares}
+     * @param shareSet the ID of the shares
+     * @param complete whether every node has applied it
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Protection(
+            String method,
+            long generation,
+            @Nullable String recovery,
+            @Nullable String shareSet,
+            @Nullable Integer threshold,
+            @Nullable Integer shares,
+            boolean complete,
+            List<NodeProtection> nodes)
+            implements Route.ResultOnRecord {}
+
+    /**
+     * @param method the protection of its key file, as it last reported
+     * @param current whether this is the protection that the cluster has agreed on
+     * @param plainCopy whether its key file has the key in plain text
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record NodeProtection(
+            String node,
+            String method,
+            boolean current,
+            boolean plainCopy,
+            boolean sealed,
+            @Nullable String problem) {
+        /** For the audit log. */
+        @Override
+        public String toString() {
+            return node;
+        }
+    }
+
+    /** A request that has the fields which its method needs. */
+    private record Checked(ProtectionMethod method, Optional<ShareSet> set) {}
+
+    public interface ServiceCall<R> {
+        RouteResult<R> ask(KeyProtectionService service) throws UnavailableException;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(
+                        AdminOperation.CLUSTER_KEY_PROTECTION_SHOW,
+                        Nothing.class,
+                        Protection.class,
+                        _ -> ask(node, service -> RouteResult.of(view(service, service.agreed())))),
+                new Route<>(
+                                AdminOperation.CLUSTER_KEY_PROTECT,
+                                Switch.class,
+                                Protection.class,
+                                call -> checked(
+                                        call.request(),
+                                        it -> ask(node, service -> usable(service, it.method()))
+                                                .then(_ -> ask(node, service -> protect(service, it, call)))))
+                        .describedBy(
+                                call -> checked(call.request(), it -> RouteResult.of(ChangeSummary.of(words(it))))));
+    }
+
+    public static <R> RouteResult<R> ask(NodeAccess node, ServiceCall<R> call) {
+        Optional<KeyProtectionService> service = node.keyProtection();
+        try {
+            return service.isPresent() ? call.ask(service.get()) : ServingNode.unavailable();
+        } catch (UnavailableException e) {
+            return RouteResult.refused(
+                    ProblemKind.UNAVAILABLE,
+                    "The request failed: " + e.getMessage()
+                            + ". Check 'craton-admin cluster key protection' before you try again.");
+        }
+    }
+
+    private static <R> RouteResult<R> checked(Switch request, Function<Checked, RouteResult<R>> next) {
+        Optional<ProtectionMethod> method = ProtectionMethod.named(request.method());
+        if (method.isEmpty()) {
+            return malformed("The method must be file, passphrase, shares, tpm or pkcs11.");
+        }
+        Optional<String> problem = secretProblem(method.get(), request);
+        if (problem.isPresent()) {
+            return malformed(problem.get());
+        }
+        Optional<ShareSet> set;
+        try {
+            set = Optional.ofNullable(request.shareSet()).map(hex -> ShareSet.decode(Octets.ofHex(hex)));
+        } catch (IllegalArgumentException e) {
+            return malformed("The field shareSet is not the description of a set of shares.");
+        }
+        return next.apply(new Checked(method.get(), set));
+    }
+
+    private static Optional<String> secretProblem(ProtectionMethod method, Switch request) {
+        boolean hasPassphrase = request.passphrase() != null;
+        boolean hasShares = request.shares() != null;
+        if (hasShares != (request.shareSet() != null)) {
+            return Optional.of("The fields shareSet and shares must be given together.");
+        }
+        return Optional.ofNullable(
+                switch (method) {
+                    case FILE -> hasPassphrase || hasShares ? "A plain file takes no passphrase or shares." : null;
+                    case PASSPHRASE ->
+                        !hasPassphrase || hasShares ? "This method takes a passphrase, and no shares." : null;
+                    case SHARES -> hasPassphrase || !hasShares ? "This method takes shares, and no passphrase." : null;
+                    case TPM, PKCS11 ->
+                        hasPassphrase == hasShares
+                                ? "A device needs either a passphrase or shares, for recovery."
+                                : null;
+                });
+    }
+
+    private static String words(Checked change) {
+        String secret = change.set()
+                .map(set -> set.threshold() + " of " + set.count() + " shares of set "
+                        + set.id().toHex())
+                .orElse("a passphrase that the requester chooses");
+        return switch (change.method()) {
+            case FILE -> "Store the cluster key in plain text on every node";
+            case PASSPHRASE, SHARES -> "Protect the cluster key with " + secret + ": nodes then start sealed";
+            case TPM, PKCS11 ->
+                "Protect the cluster key with each node's device ("
+                        + change.method().word() + "), and for recovery with " + secret;
+        };
+    }
+
+    /** Refuses a method that the cluster or this node cannot use. */
+    public static RouteResult<Route.Done> usable(KeyProtectionService service, ProtectionMethod method) {
+        Optional<String> obstacle = service.obstacle(method);
+        if (obstacle.isPresent()) {
+            return RouteResult.refused(
+                    ProblemKind.CONFLICT, "This node cannot use the method: " + obstacle.get() + ".");
+        }
+        return RouteResult.of(Route.Done.DONE);
+    }
+
+    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, ApiCall<Switch> call)
+            throws UnavailableException {
+        Pin passphrase = call.request().passphrase();
+        Pin shares = call.request().shares();
+        Optional<KeyLock> lock = Optional.empty();
+        if (passphrase != null) {
+            int characters = passphrase.length();
+            try (Secret secret = passphrase.into(SecretMemory.ofProcess())) {
+                if (characters < MIN_PASSPHRASE_CHARACTERS
+                        || secret.length() > MAX_PASSPHRASE_BYTES
+                        || hasLineBreak(secret)) {
+                    return malformed("The passphrase must be one line of at least " + MIN_PASSPHRASE_CHARACTERS
+                            + " characters and at most " + MAX_PASSPHRASE_BYTES + " bytes.");
+                }
+                lock = Optional.of(service.lockWith(secret));
+            }
+        } else if (shares != null) {
+            try {
+                lock = Optional.of(lockWith(change.set().orElseThrow(), shares));
+            } catch (InvalidShareException e) {
+                return malformed("The shares cannot be used: " + e.getMessage() + ".");
+            }
+        }
+        return service.switchTo(change.method(), lock, call.clearance().approvals() > 0)
+                .map(switched -> RouteResult.of(view(service, switched)))
+                .orElseGet(() -> RouteResult.refused(ProblemKind.CONFLICT, Clearance.OVERTAKEN));
+    }
+
+    private static boolean hasLineBreak(Secret secret) {
+        return secret.withBytes(
+                bytes -> IntStream.range(0, bytes.length).anyMatch(at -> bytes[at] == '\n' || bytes[at] == '\r'));
+    }
+
+    private static KeyLock lockWith(ShareSet set, Pin list) throws InvalidShareException {
+        List<Share> shares = new ArrayList<>();
+        byte[] text;
+        try (Secret secret = list.into(SecretMemory.ofProcess())) {
+            text = secret.withBytes(byte[]::clone);
+        }
+        try {
+            shares.addAll(Share.parseList(text));
+            return KeyLocks.withShares(set, shares);
+        } finally {
+            Arrays.fill(text, (byte) 0);
+            shares.forEach(Share::close);
+        }
+    }
+
+    private static <R> RouteResult<R> malformed(String detail) {
+        return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, detail);
+    }
+
+    public static Protection view(KeyProtectionService service, ProtectionState state) {
+        KeyProtection wanted = state.wanted();
+        Optional<ShareSet> set = wanted.shareSet();
+        List<NodeProtection> nodes = service.members().stream()
+                .map(name -> new NodeProtection(
+                        name,
+                        state.methodOf(name).word(),
+                        state.isAppliedBy(name),
+                        state.methodOf(name) == ProtectionMethod.FILE,
+                        service.sealedNodes().contains(name),
+                        state.problemOf(name).orElse(null)))
+                .toList();
+        return new Protection(
+                wanted.method().word(),
+                wanted.generation(),
+                wanted.method().usesDevice()
+                        ? wanted.lock().orElseThrow().method().word()
+                        : null,
+                set.map(it -> it.id().toHex()).orElse(null),
+                set.map(ShareSet::threshold).orElse(null),
+                set.map(ShareSet::count).orElse(null),
+                nodes.stream().allMatch(NodeProtection::current),
+                nodes);
+    }
+}

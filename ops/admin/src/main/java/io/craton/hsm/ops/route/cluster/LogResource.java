@@ -1,0 +1,95 @@
+package io.craton.hsm.ops.route.cluster;
+
+import ch.qos.logback.classic.Level;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.admin.LogLevels;
+import io.craton.hsm.ops.admin.LogLevels.Component;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and changes the log levels of this node. Uses only local state, so it works without a majority. */
+public final class LogResource {
+    static final int DEFAULT_MINUTES = 15;
+    static final int MAX_MINUTES = 24 * 60;
+
+    private static final String NORMAL = "normal";
+
+    /** There is no level above warnings, so that nobody can silence a node. */
+    private static final List<String> LEVELS = List.of("debug", "info", "warn", NORMAL);
+
+    /** @param minutes how long the level applies */
+    record LogLevelRequest(String level, @Nullable Integer minutes) implements Route.OnRecord {}
+
+    record NodeLog(String node, List<ComponentLevel> components) {}
+
+    /** @param until when the normal level returns, ISO 8601; absent if it applies now */
+    record ComponentLevel(
+            String component, String level, @Nullable String until) {}
+
+    private final String node;
+
+    public LogResource(String node) {
+        this.node = node;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(AdminOperation.LOG_SHOW, Nothing.class, NodeLog.class, _ -> RouteResult.of(show())),
+                new Route<>(AdminOperation.LOG_SET_LEVEL, LogLevelRequest.class, NodeLog.class, this::set));
+    }
+
+    private RouteResult<NodeLog> set(ApiCall<LogLevelRequest> call) {
+        List<String> names =
+                Arrays.stream(Component.values()).map(LogResource::word).toList();
+        int index = names.indexOf(call.parameter("component"));
+        String level = call.request().level();
+        int minutes = Objects.requireNonNullElse(call.request().minutes(), DEFAULT_MINUTES);
+        if (index < 0) {
+            return RouteResult.refused(
+                    ProblemKind.NOT_FOUND, "The component must be one of: " + String.join(", ", names) + ".");
+        }
+        if (!LEVELS.contains(level)) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST, "The level must be one of: " + String.join(", ", LEVELS) + ".");
+        }
+        if (minutes < 1 || minutes > MAX_MINUTES) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST, "The duration must be 1 to " + MAX_MINUTES + " minutes.");
+        }
+        if (level.equals(NORMAL)) {
+            LogLevels.PROCESS.reset(Component.values()[index]);
+        } else {
+            LogLevels.PROCESS.set(Component.values()[index], Level.toLevel(level), Duration.ofMinutes(minutes));
+        }
+        return RouteResult.of(show());
+    }
+
+    private NodeLog show() {
+        return new NodeLog(
+                node, Arrays.stream(Component.values()).map(this::show).toList());
+    }
+
+    private ComponentLevel show(Component component) {
+        return new ComponentLevel(
+                word(component),
+                word(LogLevels.PROCESS.level(component)),
+                LogLevels.PROCESS
+                        .until(component)
+                        .map(end -> end.truncatedTo(ChronoUnit.SECONDS).toString())
+                        .orElse(null));
+    }
+
+    private static String word(Object constant) {
+        return constant.toString().toLowerCase(Locale.ROOT);
+    }
+}

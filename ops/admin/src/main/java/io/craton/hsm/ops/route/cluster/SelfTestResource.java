@@ -1,0 +1,89 @@
+package io.craton.hsm.ops.route.cluster;
+
+import io.craton.hsm.actors.admin.NodeAnswer;
+import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows the latest cryptographic self-test results and runs the tests again. */
+public final class SelfTestResource {
+    /** Self-tests that a validated module needs and this one still lacks. */
+    static final List<String> NOT_TESTED = List.of(
+            "the random number generator of AWS-LC (no additional health tests)",
+            "PBKDF2 and HKDF of the key hierarchy",
+            "the integrity of the program files after startup");
+
+    /**
+     * @param approvedOnly whether the cluster runs in approved mode
+     * @param notTested descriptions of the missing self-tests
+     */
+    record SelfTests(boolean approvedOnly, List<String> notTested, List<NodeTests> nodes) {}
+
+    record NodeTests(String node, boolean answers, List<BackendTests> backends) {}
+
+    /** @param tested when the tests started, ISO 8601 */
+    record BackendTests(
+            String name, String version, boolean usable, String detail, String tested, List<KnownAnswer> tests) {}
+
+    /** @param source the document that publishes the expected answer */
+    record KnownAnswer(String name, String source, boolean passed, long micros) {}
+
+    private final NodeAccess access;
+
+    public SelfTestResource(NodeAccess access) {
+        this.access = access;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(
+                        AdminOperation.SELF_TEST_LIST,
+                        Nothing.class,
+                        SelfTests.class,
+                        call -> ServingNode.admin(access, admin -> RouteResult.of(selfTests(admin.nodes())))),
+                new Route<>(AdminOperation.SELF_TEST_RUN, Nothing.class, NodeTests.class, _ -> {
+                    access.repeatSelfTests();
+                    return RouteResult.of(tests(access.self()));
+                }));
+    }
+
+    private static SelfTests selfTests(List<NodeAnswer> nodes) {
+        return new SelfTests(
+                ClusterView.approvedOnly(nodes),
+                NOT_TESTED,
+                nodes.stream().map(SelfTestResource::tests).toList());
+    }
+
+    private static NodeTests tests(NodeAnswer answer) {
+        return switch (answer) {
+            case NodeAnswer.Silent(String name, Optional<Instant> _) -> new NodeTests(name, false, List.of());
+            case NodeAnswer.Described(NodeDescription node, Instant _) -> tests(node);
+        };
+    }
+
+    private static NodeTests tests(NodeDescription node) {
+        return new NodeTests(
+                node.node(),
+                true,
+                node.backends().stream().map(SelfTestResource::tests).toList());
+    }
+
+    private static BackendTests tests(NodeDescription.Backend backend) {
+        return new BackendTests(
+                backend.name(),
+                backend.version(),
+                backend.usable(),
+                backend.detail(),
+                Instant.ofEpochMilli(backend.testedMillis()).toString(),
+                backend.tests().stream()
+                        .map(it -> new KnownAnswer(it.name(), it.source(), it.passed(), it.micros()))
+                        .toList());
+    }
+}

@@ -1,0 +1,177 @@
+package io.craton.hsm.ops.route.key;
+
+import io.craton.hsm.actors.edge.object.RotationService;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.view.TokenSlots;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.formats.inventory.InventoryRule;
+import io.craton.hsm.ops.route.Cursor;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Periods;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the keys of all tokens, and checks them against policies. */
+public final class InventoryResource {
+    /** The longest period that SP 800-57 Part 1 Rev. 5, table 1, suggests for most keys. */
+    private static final int DEFAULT_MAX_AGE_DAYS = 730;
+
+    private static final int DEFAULT_UNUSED_DAYS = 90;
+    private static final int MAX_DAYS = 36_500;
+
+    /** A token that has not answered by then is reported as unavailable. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * @param slot default: all slots
+     * @param policies with commas: {@code nist}, {@code post-quantum}, {@code cnsa-2}, {@code age}, {@code unused};
+     *     default: all but {@code cnsa-2}
+     * @param maxAgeDays default 730
+     * @param unusedDays default 90
+     */
+    record InventoryRequest(
+            @Nullable Integer slot,
+            @Nullable String policies,
+            @Nullable Integer maxAgeDays,
+            @Nullable Integer unusedDays,
+            @Nullable String cursor,
+            @Nullable Integer limit) {}
+
+    private record Position(int slot, ObjectHandle after) {
+        static Position at(int slot) {
+            return new Position(slot, new ObjectHandle(0));
+        }
+
+        static Position parse(String text) {
+            if (!text.matches("\\d{1,4}:\\d{1,18}")) {
+                throw new IllegalArgumentException("not a position");
+            }
+            int colon = text.indexOf(':');
+            return new Position(
+                    Integer.parseInt(text.substring(0, colon)),
+                    new ObjectHandle(Long.parseLong(text.substring(colon + 1))));
+        }
+    }
+
+    /** @param endSlot exclusive */
+    private record Query(
+            List<InventoryRule> rules, int maxAgeDays, int unusedDays, Position start, int endSlot, int limit) {}
+
+    private final NodeAccess node;
+    private final String cluster;
+
+    public InventoryResource(NodeAccess node, String cluster) {
+        this.node = node;
+        this.cluster = cluster;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(new Route<>(
+                AdminOperation.KEY_INVENTORY,
+                InventoryRequest.class,
+                InventoryPage.class,
+                call -> RotationResource.service(node)
+                        .then(service -> query(call.request(), service.slots())
+                                .then(query -> ServingNode.admin(
+                                        node,
+                                        admin -> RouteResult.of(page(
+                                                service, query, admin.time().instant(), call.deadlineNanos())))))));
+    }
+
+    private static RouteResult<Query> query(InventoryRequest request, int slots) {
+        int first = Objects.requireNonNullElse(request.slot(), 0);
+        if (first < 0 || first >= slots) {
+            return Parameters.noSuch("slot");
+        }
+        Optional<Position> start = Cursor.position(request.cursor(), Position.at(first), Position::parse)
+                .filter(it -> it.slot() >= first);
+        Optional<Integer> limit = Cursor.limit(request.limit());
+        if (start.isEmpty() || limit.isEmpty()) {
+            return Cursor.refused();
+        }
+        int age = Objects.requireNonNullElse(request.maxAgeDays(), DEFAULT_MAX_AGE_DAYS);
+        int unused = Objects.requireNonNullElse(request.unusedDays(), DEFAULT_UNUSED_DAYS);
+        if (Math.min(age, unused) < 1 || Math.max(age, unused) > MAX_DAYS) {
+            return RouteResult.refused(
+                    ProblemKind.MALFORMED_REQUEST, "A number of days must be between 1 and " + MAX_DAYS + ".");
+        }
+        return rules(request.policies())
+                .then(rules -> RouteResult.of(new Query(
+                        rules, age, unused, start.get(), request.slot() == null ? slots : first + 1, limit.get())));
+    }
+
+    private static RouteResult<List<InventoryRule>> rules(@Nullable String policies) {
+        List<String> known = Stream.of(InventoryRule.Policy.values())
+                .map(InventoryRule.Policy::id)
+                .toList();
+        List<String> wanted = policies == null
+                ? InventoryRule.Policy.DEFAULT.stream()
+                        .map(InventoryRule.Policy::id)
+                        .toList()
+                : List.of(policies.split(",", -1));
+        return known.containsAll(wanted)
+                ? RouteResult.of(Stream.of(InventoryRule.values())
+                        .filter(rule -> wanted.contains(rule.policy().id()))
+                        .toList())
+                : RouteResult.refused(
+                        ProblemKind.MALFORMED_REQUEST, "A policy must be one of: " + String.join(", ", known) + ".");
+    }
+
+    /** Ends the page early if the next token might not answer before the deadline. */
+    private InventoryPage page(RotationService service, Query query, Instant now, long deadlineNanos) {
+        InventoryRule.Limits limits = new InventoryRule.Limits(now, query.maxAgeDays(), query.unusedDays());
+        List<InventoryPage.InventoryKey> keys = new ArrayList<>();
+        List<Integer> unavailable = new ArrayList<>();
+        TokenSlots slots = service.tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 2);
+        Position at = query.start();
+        while (at.slot() < query.endSlot()
+                && keys.size() < query.limit()
+                && (at.equals(query.start()) || deadlineNanos - System.nanoTime() > TIMEOUT.toNanos())) {
+            int slot = at.slot();
+            if (slots.silent().contains(new SlotId(slot))) {
+                unavailable.add(slot);
+                at = Position.at(slot + 1);
+            } else if (!slots.found().contains(new SlotId(slot))
+                    && (slots.isComplete() || query.endSlot() == service.slots())) {
+                at = Position.at(slot + 1);
+            } else if (service.inventory(
+                            new SlotId(slot),
+                            at.after(),
+                            query.limit() - keys.size(),
+                            System.nanoTime() + TIMEOUT.toNanos())
+                    instanceof RotationService.Reply.Done<TokenReply.Inventory>(TokenReply.Inventory found)) {
+                found.keys()
+                        .forEach(key -> keys.add(
+                                InventoryPage.InventoryKey.of(slot, found.token(), key, query.rules(), limits)));
+                at = found.isLast() ? Position.at(slot + 1) : new Position(slot, found.reached());
+            } else {
+                unavailable.add(slot);
+                at = Position.at(slot + 1);
+            }
+        }
+        return new InventoryPage(
+                cluster,
+                Periods.time(now.toEpochMilli()),
+                query.rules().stream()
+                        .map(rule -> InventoryPage.InventoryCheck.of(rule, now))
+                        .toList(),
+                keys,
+                unavailable,
+                at.slot() < query.endSlot()
+                        ? Cursor.of(at.slot() + ":" + at.after().value())
+                        : null);
+    }
+}

@@ -1,0 +1,32 @@
+package io.craton.hsm.ops.route.key;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.usage.KeyUser;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The busiest keys and their users in all tokens.
+ *
+ * @param since the start of the first day that is counted, in ISO 8601
+ * @param unavailableSlots slots whose tokens did not answer, and are therefore missing
+ */
+public record UsageView(String since, List<BusyKey> keys, List<BusyUser> applications, List<Integer> unavailableSlots) {
+    /** @param label absent for a private key while nobody is logged in to its token */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record BusyKey(
+            int slot,
+            String token,
+            String key,
+            @Nullable String label,
+            long uses,
+            String lastUsedAt,
+            String lastUsedBy) {}
+
+    /** @param kind {@code application} or {@code operator} */
+    public record BusyUser(String name, String kind, long uses) {}
+
+    static String kind(KeyUser user) {
+        return user.isOperator() ? "operator" : "application";
+    }
+}

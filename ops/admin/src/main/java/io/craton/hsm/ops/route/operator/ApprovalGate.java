@@ -1,0 +1,249 @@
+package io.craton.hsm.ops.route.operator;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.approval.ApprovalDecision;
+import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
+import io.craton.hsm.auth.approval.ApprovalLimits;
+import io.craton.hsm.auth.approval.ChangeText;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
+import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
+import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
+import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ApprovalEntry;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.PendingApproval;
+import io.craton.hsm.ops.route.Problem;
+import io.craton.hsm.ops.route.RequestText;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.RouteAudit;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.TokenSessions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Wraps the routes that require approval, so that every interface (API, console, JMX) enforces it. The first request is
+ * stored. After the last approval the change is executed once: by this node if the operation
+ * {@linkplain AdminOperation#executesOnApproval allows that}, or when the requester repeats the request. Thread-safe.
+ */
+public final class ApprovalGate {
+    /** The same time limit as for a request to the API. */
+    private static final Duration EXECUTION_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<AdminOperation, Integer> approvers;
+    private final NodeAccess node;
+    private final TokenSessions sessions;
+
+    /** @param approvers the rules of the configuration file, for a node that has no operator settings */
+    public ApprovalGate(Map<AdminOperation, Integer> approvers, NodeAccess node, TokenSessions sessions) {
+        this.approvers = approvers;
+        this.node = node;
+        this.sessions = sessions;
+    }
+
+    /** Returns the route with the approval check added, if its operation supports approval. */
+    public <Q extends Record, R> Route<Q, R> before(Route<Q, R> route) {
+        if (route.operation() == AdminOperation.APPROVAL_APPROVE) {
+            return route.handledBy(
+                    call -> confirmed(route, call).then(_ -> route.handler().handle(call)));
+        }
+        if (!route.operation().supportsApproval()) {
+            return route;
+        }
+        return route.handledBy(call -> confirmed(route, call).then(_ -> {
+            int needed = needed(route, call);
+            return needed == 0 ? route.handler().handle(call) : handle(route, needed, call);
+        }));
+    }
+
+    private RouteResult<Operator> confirmed(Route<?, ?> route, ApiCall<?> call) {
+        return SettingsRoutes.confirmed(
+                node, call, route.operation().permission().orElseThrow());
+    }
+
+    private int needed(Route<?, ?> route, ApiCall<?> call) {
+        return node.operatorSettings()
+                .map(service -> SeparationOfDuties.needed(
+                        route.operation(), new Proposal(node, CertificateDuties.of(service), call)))
+                .orElseGet(() -> approvers.getOrDefault(route.operation(), 0));
+    }
+
+    private <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, int needed, ApiCall<Q> call) {
+        Optional<Map<String, String>> parameters = stableParameters(call);
+        if (parameters.isEmpty()) {
+            return Parameters.noSuch("token session on this node, or it belongs to another operator");
+        }
+        RequestText text = RequestText.of(route, parameters.get(), call.request());
+        return route.describe(call).then(summary -> ask(route, needed, call, text, summary));
+    }
+
+    private <Q extends Record, R> RouteResult<R> ask(
+            Route<Q, R> route, int needed, ApiCall<Q> call, RequestText text, ChangeSummary summary) {
+        String described = text.with(summary).joined();
+        if (described.length() > ApprovalLimits.MAX_TEXT_CHARS) {
+            return RouteResult.refused(
+                    ProblemKind.TOO_LARGE,
+                    "A request that requires approval must not exceed " + ApprovalLimits.MAX_TEXT_CHARS
+                            + " characters.");
+        }
+        ProposedChange change = new ProposedChange(call.caller().id(), route.operation(), needed, described);
+        long receivedMillis = System.currentTimeMillis();
+        char[] whole = text.whole();
+        try {
+            return OptionalServices.ofApprovals(node, approvals -> switch (approvals.ask(
+                    change, whole, call.requestId())) {
+                case ApprovalStatus.Pending(StoredRequest stored, Optional<StoredRequest> previous) -> {
+                    if (route.operation().executesOnApproval()) {
+                        approvals
+                                .executor()
+                                .register(
+                                        stored,
+                                        approved ->
+                                                executeForRequester(approvals, route, call, receivedMillis, approved));
+                    }
+                    yield new RouteResult.Pending<>(PendingApproval.of(route.operation(), stored, previous));
+                }
+                case ApprovalStatus.Started(StoredRequest stored) -> execute(approvals, route, call, summary, stored);
+                case ApprovalStatus.AlreadyExecuted(StoredRequest stored) ->
+                    RouteResult.refused(
+                            ProblemKind.CONFLICT,
+                            "You already made this request (" + stored.id() + "). "
+                                    + ApprovalEntry.describe(stored.request())
+                                    + " You can request the same change again "
+                                    + ApprovalService.RETRY_WINDOW.toMinutes() + " minutes after that time.");
+                case ApprovalStatus.Refused(Fault fault) -> ApprovalResource.refused(fault);
+            });
+        } finally {
+            Arrays.fill(whole, '\0');
+        }
+    }
+
+    /**
+     * The path variables with the token session replaced by its slot, so that a repeated request matches even from a
+     * new session. Empty if the caller does not own the session.
+     */
+    private Optional<Map<String, String>> stableParameters(ApiCall<?> call) {
+        String session = call.parameters().get(AdminOperation.TOKEN_SESSION);
+        if (session == null) {
+            return Optional.of(call.parameters());
+        }
+        return sessions.find(session, call.caller().id()).map(found -> {
+            Map<String, String> parameters = new HashMap<>(call.parameters());
+            parameters.put(
+                    AdminOperation.TOKEN_SESSION,
+                    "slot-" + found.handle().slot().value());
+            return parameters;
+        });
+    }
+
+    /** Checks the requester again, then executes their original call and audits it under their name. */
+    private <Q extends Record, R> Result executeForRequester(
+            ApprovalService approvals,
+            Route<Q, R> route,
+            ApiCall<Q> original,
+            long receivedMillis,
+            StoredRequest stored) {
+        RouteAudit audit = new RouteAudit(approvals.trail());
+        Permission permission = route.operation().permission().orElseThrow();
+        return result(OptionalServices.ofSignIn(node, signIn -> {
+            Optional<Operator> requester =
+                    signIn.reauthorize(original.caller().id(), original.chain(), receivedMillis, permission);
+            if (requester.isEmpty()) {
+                Map<String, String> details = new TreeMap<>(original.parameters());
+                details.put("approval", stored.id());
+                audit.denied(route, original.caller(), original.source(), details, original.requestId());
+                return RouteResult.refused(
+                        ProblemKind.NOT_ALLOWED,
+                        "The requester is signed out or locked, their certificate is no longer valid, or they no longer have the permission.");
+            }
+            if (needed(route, original) > stored.request().needed()) {
+                return RouteResult.refused(
+                        ProblemKind.CONFLICT,
+                        ApprovalEntry.OUTDATED + "The change now needs more approvals. Request it again.");
+            }
+            return audit.handle(
+                    route.handledBy(call -> unchanged(route, call, stored)
+                            .then(summary -> claimAndExecute(route, call, summary, stored))),
+                    new ApiCall<>(
+                            original.requestId(),
+                            original.source(),
+                            original.chain(),
+                            requester,
+                            original.parameters(),
+                            original.request(),
+                            System.nanoTime() + EXECUTION_TIMEOUT.toNanos()));
+        }));
+    }
+
+    /** Refuses a change that would now do something other than what its approvers were told. */
+    private static <Q extends Record> RouteResult<ChangeSummary> unchanged(
+            Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
+        return route.describe(call).then(summary -> {
+            ChangeText now =
+                    RequestText.of(route, call.parameters(), call.request()).with(summary);
+            return now.joined().equals(stored.request().text())
+                    ? RouteResult.of(summary)
+                    : RouteResult.refused(
+                            ProblemKind.CONFLICT,
+                            ApprovalEntry.OUTDATED + "What it refers to has changed, and it would now do this: "
+                                    + now.description() + ". Request it again.");
+        });
+    }
+
+    private <Q extends Record, R> RouteResult<R> claimAndExecute(
+            Route<Q, R> route, ApiCall<Q> call, ChangeSummary summary, StoredRequest stored) {
+        return OptionalServices.ofApprovals(
+                node,
+                approvals -> approvals.begin(stored, call.requestId()) instanceof ApprovalDecision.Refused(Fault fault)
+                        ? ApprovalResource.refused(fault)
+                        : execute(approvals, route, call, summary, stored));
+    }
+
+    /**
+     * Executes a claimed request. A refusal (4xx) has changed nothing, so the approval stays valid. After any other
+     * failure the change may have been made, so the claim is never released.
+     */
+    private static <Q extends Record, R> RouteResult<R> execute(
+            ApprovalService approvals,
+            Route<Q, R> route,
+            ApiCall<Q> call,
+            ChangeSummary summary,
+            StoredRequest stored) {
+        RouteResult<R> result =
+                route.handler().handle(call.approvedAs(summary, stored.request().needed()));
+        if (!(result instanceof RouteResult.Refused<R>(Problem problem))) {
+            approvals.finish(stored, call.requestId(), true);
+        } else if (problem.status() < ProblemKind.DEFECT.status()) {
+            approvals.finish(stored, call.requestId(), false);
+        }
+        return new RouteResult.Approved<>(
+                result, stored.id(), List.copyOf(stored.request().approvals().keySet()));
+    }
+
+    private static Result result(RouteResult<?> result) {
+        return switch (result) {
+            case RouteResult.Value<?>(Object value) ->
+                new Result.Succeeded(JSON.valueToTree(value).toString());
+            case RouteResult.WithStatus<?>(int _, Object value) -> result(RouteResult.of(value));
+            case RouteResult.Approved<?> approved -> result(approved.answer());
+            case RouteResult.Refused<?>(Problem problem) -> new Result.Failed(problem.detail());
+            case RouteResult.Pending<?> _ -> throw new IllegalStateException("an approved change cannot be pending");
+        };
+    }
+}

@@ -1,0 +1,209 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.approval.ApprovalDecision;
+import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
+import io.craton.hsm.auth.approval.ChangeRequest;
+import io.craton.hsm.auth.approval.ChangeText;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
+import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ApprovalEntry;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import java.util.List;
+import java.util.Optional;
+
+/** Approval requests. An operator sees their own requests and those for changes that they could make themselves. */
+public final class ApprovalResource {
+    /** @param approvable the IDs of the requests that wait for an approval that the caller can give */
+    record Approvals(List<ApprovalEntry> approvals, List<String> approvable) {}
+
+    /** Approves or denies a request. */
+    @FunctionalInterface
+    private interface Vote {
+        ApprovalDecision cast(ApprovalService approvals, String id, OperatorId by);
+    }
+
+    private static final Result NO_RESULT = new Result.Failed(
+            "The node that received the request has not reported success. Show the request on that node for details.");
+
+    private final NodeAccess node;
+
+    public ApprovalResource(NodeAccess node) {
+        this.node = node;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(AdminOperation.APPROVAL_LIST, Nothing.class, Approvals.class, this::list),
+                new Route<>(
+                        AdminOperation.APPROVAL_SHOW,
+                        Nothing.class,
+                        ApprovalEntry.class,
+                        call -> withVisibleRequest(
+                                call, (approvals, stored) -> RouteResult.of(entry(approvals, stored)))),
+                vote(AdminOperation.APPROVAL_APPROVE, ApprovalService::approve),
+                vote(AdminOperation.APPROVAL_DENY, ApprovalService::deny));
+    }
+
+    private Route<Nothing, ApprovalEntry> vote(AdminOperation operation, Vote vote) {
+        return new Route<>(
+                operation,
+                Nothing.class,
+                ApprovalEntry.class,
+                call -> withVisibleRequest(
+                        call,
+                        (approvals, stored) ->
+                                operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())
+                                        ? RouteResult.refused(
+                                                ProblemKind.NOT_ALLOWED,
+                                                "You cannot approve a change to your own access: it concerns you, your sign-in provider, or a group that you may be in.")
+                                        : cast(approvals, stored, call, vote)));
+    }
+
+    private boolean concerns(StoredRequest stored, Operator approver) {
+        CertificateDuties duties =
+                node.operatorSettings().map(CertificateDuties::of).orElse(CertificateDuties.BLANK);
+        return SeparationOfDuties.concerns(duties, stored.request(), approver);
+    }
+
+    private RouteResult<Approvals> list(ApiCall<Nothing> call) {
+        Operator caller = call.caller();
+        return OptionalServices.ofApprovals(node, approvals -> {
+            List<StoredRequest> visible = approvals.list().stream()
+                    .filter(stored -> hasPermission(caller, stored) || isRequester(caller, stored))
+                    .toList();
+            return RouteResult.of(new Approvals(
+                    visible.stream()
+                            .map(stored -> entry(approvals, stored, visible))
+                            .toList(),
+                    visible.stream()
+                            .filter(stored -> mayApprove(caller, stored))
+                            .map(StoredRequest::id)
+                            .toList()));
+        });
+    }
+
+    private boolean mayApprove(Operator operator, StoredRequest stored) {
+        return operator.may(Permission.APPROVE_REQUESTS)
+                && hasPermission(operator, stored)
+                && stored.request().awaits(operator.id(), System.currentTimeMillis())
+                && !concerns(stored, operator);
+    }
+
+    @FunctionalInterface
+    private interface Next {
+        RouteResult<ApprovalEntry> of(ApprovalService approvals, StoredRequest stored);
+    }
+
+    /** A request that the caller may not see is reported as not found. */
+    private RouteResult<ApprovalEntry> withVisibleRequest(ApiCall<Nothing> call, Next next) {
+        return OptionalServices.ofApprovals(node, approvals -> {
+            Optional<StoredRequest> found = approvals
+                    .find(call.parameter("approval"))
+                    .filter(stored -> hasPermission(call.caller(), stored) || isRequester(call.caller(), stored));
+            return found.isEmpty() ? refused(Fault.UNKNOWN) : next.of(approvals, found.get());
+        });
+    }
+
+    private static boolean isRequester(Operator operator, StoredRequest stored) {
+        return stored.request().requester().equals(operator.id());
+    }
+
+    private static boolean hasPermission(Operator operator, StoredRequest stored) {
+        return AdminOperation.named(stored.request().operation())
+                .flatMap(AdminOperation::permission)
+                .filter(operator::may)
+                .isPresent();
+    }
+
+    private static RouteResult<ApprovalEntry> cast(
+            ApprovalService approvals, StoredRequest stored, ApiCall<Nothing> call, Vote vote) {
+        if (!hasPermission(call.caller(), stored)) {
+            return RouteResult.refused(
+                    ProblemKind.NOT_ALLOWED, "Permission denied: you need the permission for the requested change.");
+        }
+        if (vote.cast(approvals, stored.id(), call.caller().id()) instanceof ApprovalDecision.Refused(Fault fault)) {
+            return refused(fault);
+        }
+        return approvals
+                .find(stored.id())
+                .map(voted -> RouteResult.of(
+                        isDue(voted.request())
+                                ? execute(approvals, voted, call.deadlineNanos())
+                                : entry(approvals, voted)))
+                .orElseGet(() -> refused(Fault.UNKNOWN));
+    }
+
+    /** Whether the request has all its approvals and should now be executed without the requester. */
+    private static boolean isDue(ChangeRequest request) {
+        return request.isApproved()
+                && !(request.progress() instanceof ChangeRequest.Progress.Denied)
+                && AdminOperation.named(request.operation())
+                        .filter(AdminOperation::executesOnApproval)
+                        .isPresent();
+    }
+
+    private static ApprovalEntry execute(ApprovalService approvals, StoredRequest approved, long deadlineNanos) {
+        approvals.executor().executeOrAwait(approved, deadlineNanos);
+        // The result comes first: the state that is read after it is at least as new.
+        Result result = approvals.executor().result(approved.id()).orElse(NO_RESULT);
+        return ApprovalEntry.of(approvals.find(approved.id()).orElse(approved), Optional.of(result));
+    }
+
+    private static ApprovalEntry entry(ApprovalService approvals, StoredRequest stored) {
+        return entry(approvals, stored, isWaitingForRequester(stored) ? approvals.list() : List.of());
+    }
+
+    private static ApprovalEntry entry(ApprovalService approvals, StoredRequest stored, List<StoredRequest> all) {
+        Optional<Result> replaced = all.stream()
+                .filter(later -> isWaitingForRequester(stored) && replaces(later.request(), stored.request()))
+                .findFirst()
+                .map(later -> new Result.Failed(
+                        ApprovalEntry.OUTDATED + "What it refers to has changed; see request " + later.id() + "."));
+        return ApprovalEntry.of(stored, replaced.or(() -> approvals.executor().result(stored.id())));
+    }
+
+    private static boolean isWaitingForRequester(StoredRequest stored) {
+        return stored.request().isApproved() && stored.request().isOpen(System.currentTimeMillis());
+    }
+
+    /** Whether the same request was made again, and had other consequences by then. */
+    private static boolean replaces(ChangeRequest later, ChangeRequest earlier) {
+        return later.askedMillis() >= earlier.askedMillis()
+                && later.requester().equals(earlier.requester())
+                && !later.text().equals(earlier.text())
+                && ChangeText.parse(later.text())
+                        .request()
+                        .equals(ChangeText.parse(earlier.text()).request());
+    }
+
+    static <R> RouteResult<R> refused(Fault fault) {
+        return switch (fault) {
+            case UNKNOWN ->
+                Parameters.noSuch(
+                        "approval request, or you are not allowed to see it: you need a role that allows the change itself");
+            case ENDED ->
+                RouteResult.refused(
+                        ProblemKind.CONFLICT, "The request is closed: it was started or denied, or it has expired.");
+            case OWN_REQUEST -> RouteResult.refused(ProblemKind.NOT_ALLOWED, "You cannot approve your own request.");
+            case NOT_APPROVED ->
+                RouteResult.refused(ProblemKind.CONFLICT, "The request does not have enough approvals.");
+            case DUPLICATE -> RouteResult.refused(ProblemKind.CONFLICT, "The request ID is already in use. Try again.");
+            case FULL ->
+                RouteResult.refused(
+                        ProblemKind.FULL,
+                        "Too many requests are waiting for approval. Requests expire after 24 hours.");
+        };
+    }
+}

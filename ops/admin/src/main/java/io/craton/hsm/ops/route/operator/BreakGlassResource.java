@@ -1,0 +1,61 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.secret.BreakGlassPassword;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.operators.OperatorSignInService;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
+import java.util.List;
+
+/** Rotates and disables the password of the break-glass account. */
+public final class BreakGlassResource {
+    /** @param password the cluster keeps only its verifier */
+    record NewPassword(String password) implements Route.NotCached {
+        @Override
+        public String toString() {
+            return "(secret)";
+        }
+    }
+
+    private final NodeAccess node;
+
+    public BreakGlassResource(NodeAccess node) {
+        this.node = node;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(
+                                AdminOperation.BREAK_GLASS_ROTATE,
+                                Nothing.class,
+                                NewPassword.class,
+                                _ -> OptionalServices.ofSignIn(node, BreakGlassResource::rotate))
+                        .describedAs(
+                                _ ->
+                                        "Give the requester a new break-glass password: its holder can change roles and approval rules without approval"),
+                new Route<>(
+                                AdminOperation.BREAK_GLASS_DISABLE,
+                                Nothing.class,
+                                ActionResult.class,
+                                _ -> OptionalServices.ofSignIn(node, BreakGlassResource::disable))
+                        .describedAs(_ -> "Disable the break-glass account and end its sessions"));
+    }
+
+    private static RouteResult<NewPassword> rotate(OperatorSignInService signIn) {
+        try (BreakGlassPassword password = new BreakGlassPassword(ModuleRandom.secure())) {
+            signIn.register().rotateBreakGlass(password.verifier());
+            return RouteResult.of(new NewPassword(password.reveal()));
+        }
+    }
+
+    private static RouteResult<ActionResult> disable(OperatorSignInService signIn) {
+        boolean changed = signIn.register().disableBreakGlass().changed();
+        return RouteResult.of(new ActionResult(
+                changed, changed ? "Break-glass account disabled." : "The break-glass account is already disabled."));
+    }
+}

@@ -1,0 +1,247 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.auth.ProviderCheck.Result;
+import io.craton.hsm.auth.settings.Assignee;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.settings.ProviderDefinition;
+import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.config.NodeConfiguration.Admin;
+import io.craton.hsm.ops.config.NodeConfiguration.Operators;
+import io.craton.hsm.ops.operators.CertificateProvider;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
+import io.craton.hsm.ops.operators.ProviderClient;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
+import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
+import io.craton.hsm.ops.route.operator.SettingsRoutes.RefusedException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** Lists, tests and changes the sign-in providers. No response contains a secret. */
+public final class ProviderResource {
+    record Providers(List<Provider> providers) {}
+
+    /**
+     * @param type {@code certificate}, {@code ldap}, {@code oidc} or {@code break-glass}
+     * @param facts the main settings, for people
+     * @param settings all settings, by the field names of the request that changes them
+     * @param groups the roles that each group grants
+     */
+    record Provider(String name, String type, String kind, List<Fact> facts, List<Fact> settings, List<Group> groups) {}
+
+    record Fact(String name, String value) {}
+
+    record Group(String group, List<String> roles) {}
+
+    /** @param words the result, in one or two sentences */
+    record Check(boolean ok, String words) {}
+
+    record Removal(String provider) implements Route.OnRecord {}
+
+    private final NodeConfiguration configuration;
+    private final NodeAccess node;
+    private final SettingsRoutes settings;
+
+    public ProviderResource(NodeConfiguration configuration, NodeAccess node) {
+        this.configuration = configuration;
+        this.node = node;
+        this.settings = new SettingsRoutes(node);
+    }
+
+    public List<Route<?, ?>> routes() {
+        Route<ProviderSettings, ActionResult> set =
+                settings.change(AdminOperation.PROVIDER_SET, ProviderSettings.class, this::set);
+        return List.of(
+                settings.read(AdminOperation.PROVIDER_LIST, Providers.class, this::list),
+                new Route<>(AdminOperation.PROVIDER_TEST, Nothing.class, Check.class, this::test),
+                new Route<>(
+                        AdminOperation.PROVIDER_TEST_SETTINGS, ProviderSettings.class, Check.class, this::testSettings),
+                set.handledBy(
+                        call -> refuseLockOut(call).then(_ -> set.handler().handle(call))),
+                settings.change(
+                        AdminOperation.PROVIDER_REMOVE,
+                        Removal.class,
+                        (now, call) -> remove(now, call.request().provider())));
+    }
+
+    private Providers list(OperatorSettings now) {
+        List<Provider> providers = new ArrayList<>();
+        operators().ifPresent(it -> providers.add(certificates(it, now)));
+        now.providers().values().forEach(it -> providers.add(provider(it, now)));
+        providers.add(new Provider(
+                BreakGlass.ID.provider(),
+                "break-glass",
+                "break-glass account",
+                List.of(
+                        new Fact("Name", BreakGlass.ID.name()),
+                        new Fact("Second factor", "none; every use is logged as a warning")),
+                List.of(),
+                List.of(new Group(BreakGlass.ID.name(), SettingsRoutes.labels(BreakGlass.ROLES)))));
+        return new Providers(providers);
+    }
+
+    private Optional<Operators> operators() {
+        return configuration.admin().map(Admin::operators);
+    }
+
+    private static Provider certificates(Operators it, OperatorSettings now) {
+        return new Provider(
+                CertificateProvider.NAME,
+                CertificateProvider.NAME,
+                "client certificates",
+                List.of(
+                        new Fact("Authorities", fileNames(List.of(it.authorities()))),
+                        new Fact(
+                                "Revocation lists",
+                                it.revocationLists().isEmpty() ? "none" : fileNames(it.revocationLists()))),
+                List.of(),
+                groups(now, CertificateProvider.NAME));
+    }
+
+    private static Provider provider(ProviderDefinition it, OperatorSettings now) {
+        String kind = switch (it.kind()) {
+            case LDAP -> "LDAP directory, " + ("ldaps".equals(it.settings().get("security")) ? "LDAPS" : "StartTLS");
+            case OIDC -> "OpenID Connect";
+        };
+        return new Provider(
+                it.name(), it.kind().label(), kind, facts(it), ProviderSettings.fields(it), groups(now, it.name()));
+    }
+
+    private static List<Fact> facts(ProviderDefinition it) {
+        BiFunction<String, String, Fact> fact =
+                (name, path) -> new Fact(name, it.settings().getOrDefault(path, ""));
+        Fact authorities = new Fact("Authorities", authorities(it));
+        return switch (it.kind()) {
+            case LDAP ->
+                List.of(
+                        fact.apply("Servers", "servers"),
+                        fact.apply("User search base", "people.base"),
+                        fact.apply("Group search base", "groups.base"),
+                        fact.apply("Service account", "account.dn"),
+                        authorities);
+            case OIDC ->
+                List.of(
+                        fact.apply("Issuer", "issuer"),
+                        fact.apply("Client", "client.id"),
+                        fact.apply("Redirect URI", "client.redirect"),
+                        authorities);
+        };
+    }
+
+    private static String authorities(ProviderDefinition it) {
+        List<X509Certificate> all = CertificatesPem.read(it.authorities());
+        return all.isEmpty()
+                ? "those of the system"
+                : all.getFirst().getSubjectX500Principal().getName()
+                        + (all.size() > 1 ? " and " + (all.size() - 1) + " more" : "");
+    }
+
+    private static String fileNames(Collection<Path> files) {
+        return files.stream().map(file -> String.valueOf(file.getFileName())).collect(Collectors.joining(", "));
+    }
+
+    private static List<Group> groups(OperatorSettings now, String provider) {
+        return now.rolesAt(provider).entrySet().stream()
+                .filter(entry -> entry.getKey().kind() == Assignee.Kind.GROUP)
+                .map(entry -> new Group(entry.getKey().name(), SettingsRoutes.labels(entry.getValue())))
+                .toList();
+    }
+
+    private Edit set(OperatorSettings now, ApiCall<ProviderSettings> call) {
+        OperatorSettingsService service = node.operatorSettings().orElseThrow();
+        ProviderDefinition next = call.request().appliedTo(now, service.secrets());
+        // Opening checks the remaining settings, and does not connect.
+        service.open(next).close();
+        Optional<ProviderDefinition> stored = now.provider(next.name());
+        boolean onlySecret = stored.filter(next::hasSameSettings).isPresent();
+        Fact address = facts(next).getFirst();
+        String words = onlySecret
+                ? "Replace the secret of the sign-in provider " + next.name()
+                : (stored.isEmpty() ? "Add" : "Change") + " the sign-in provider " + next.name() + " at "
+                        + ChangeSummary.quote(address.value())
+                        + (stored.isEmpty() ? "" : ": ends its sessions and keeps its role assignments");
+        String done = stored.isEmpty()
+                ? " added. Its operators can sign in once you grant them roles."
+                : onlySecret ? " changed." : " changed. Its operators must sign in again.";
+        return new Edit(
+                now.with(next),
+                ChangeSummary.of(words).basedOn(stored.map(ProviderDefinition::revision)),
+                "Provider " + next.name() + done);
+    }
+
+    /** Operators must not replace the settings of the provider that they depend on with ones that do not work. */
+    private RouteResult<Check> refuseLockOut(ApiCall<ProviderSettings> call) {
+        if (!call.caller().id().provider().equals(call.request().provider())) {
+            return RouteResult.of(new Check(true, ""));
+        }
+        return testSettings(call)
+                .then(check -> check.ok()
+                        ? RouteResult.of(check)
+                        : RouteResult.refused(
+                                ProblemKind.CONFLICT,
+                                "You signed in with this provider, and it does not work with these settings. "
+                                        + check.words()));
+    }
+
+    private static Edit remove(OperatorSettings now, String name) {
+        ProviderDefinition stored = now.provider(name)
+                .orElseThrow(() -> new RefusedException(
+                        ProblemKind.NOT_FOUND, "There is no such LDAP directory or OpenID provider."));
+        String assignments = ChangeSummary.count(now.rolesAt(name).size(), "role assignment");
+        return new Edit(
+                now.withoutProvider(name),
+                ChangeSummary.of("Remove the sign-in provider " + name + ": deletes " + assignments
+                                + " and ends its sessions")
+                        .basedOn(stored.revision()),
+                "Provider " + name + " removed with " + assignments + ". Its operators are signed out.");
+    }
+
+    private RouteResult<Check> testSettings(ApiCall<ProviderSettings> call) {
+        return settings.with(service -> {
+                    try (ProviderClient client = service.open(
+                            call.request().appliedTo(service.current().settings(), service.secrets()))) {
+                        return client.check();
+                    }
+                })
+                .then(ProviderResource::answer);
+    }
+
+    private RouteResult<Check> test(ApiCall<Nothing> call) {
+        String provider = call.parameter("provider");
+        if (provider.equals(CertificateProvider.NAME) && operators().isPresent()) {
+            return answer(new CertificateCheck(operators().get(), Clock.systemUTC()).check());
+        }
+        try {
+            return ServingNode.signIn(
+                    node,
+                    signIn -> signIn.check(provider)
+                            .map(ProviderResource::answer)
+                            .orElseGet(() -> Parameters.noSuch("provider")));
+        } catch (OperatorStateUnavailableException e) {
+            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+        }
+    }
+
+    private static RouteResult<Check> answer(Result result) {
+        return RouteResult.of(new Check(result.works(), result.words()));
+    }
+}

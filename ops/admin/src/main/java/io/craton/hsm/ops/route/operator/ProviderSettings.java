@@ -1,0 +1,160 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.settings.ProviderDefinition;
+import io.craton.hsm.auth.settings.ProviderDefinition.Kind;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.config.ApiSettings;
+import io.craton.hsm.ops.operators.ProviderSecrets;
+import io.craton.hsm.ops.route.RequestText;
+import io.craton.hsm.ops.route.Route;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * A request to add or change a sign-in provider. Fields that are omitted stay as they are, and an empty text selects
+ * the default.
+ *
+ * @param kind {@code ldap} or {@code oidc}; required for a new provider
+ * @param servers {@code HOST:PORT}, separated by commas
+ * @param scopes separated by commas
+ * @param authorities the CA certificates as PEM
+ * @param secret the password of the service account, or the client secret
+ */
+record ProviderSettings(
+        String provider,
+        @Nullable String kind,
+        @Nullable String servers,
+        @Nullable String security,
+        @Nullable String accountDn,
+        @Nullable String peopleBase,
+        @Nullable String nameAttribute,
+        @Nullable String objectClass,
+        @Nullable String groupsBase,
+        @Nullable String memberAttribute,
+        @Nullable Integer maxDepth,
+        @Nullable String issuer,
+        @Nullable String clientId,
+        @Nullable String redirect,
+        @Nullable String nameClaim,
+        @Nullable String groupsClaim,
+        @Nullable String scopes,
+        @Nullable Integer answerSeconds,
+        @Nullable Integer clockSkewSeconds,
+        @Nullable Integer keyAgeSeconds,
+        @Nullable Integer outageMinutes,
+        @Route.Digested @Nullable String authorities,
+        @Nullable Pin secret)
+        implements Route.OnRecord {
+    static final int MAX_SETTING_CHARS = 2_048;
+    static final int MAX_SECRET_BYTES = 1_024;
+
+    /** The path of each field in the configuration file. */
+    private static final Map<String, String> PATHS = Map.ofEntries(
+            Map.entry("servers", "servers"),
+            Map.entry("security", "security"),
+            Map.entry("accountDn", "account.dn"),
+            Map.entry("peopleBase", "people.base"),
+            Map.entry("nameAttribute", "people.name-attribute"),
+            Map.entry("objectClass", "people.object-class"),
+            Map.entry("groupsBase", "groups.base"),
+            Map.entry("memberAttribute", "groups.member-attribute"),
+            Map.entry("maxDepth", "groups.max-depth"),
+            Map.entry("issuer", "issuer"),
+            Map.entry("clientId", "client.id"),
+            Map.entry("redirect", "client.redirect"),
+            Map.entry("nameClaim", "claims.name"),
+            Map.entry("groupsClaim", "claims.groups"),
+            Map.entry("scopes", "claims.scopes"),
+            Map.entry("answerSeconds", "answer-seconds"),
+            Map.entry("clockSkewSeconds", "clock-skew-seconds"),
+            Map.entry("keyAgeSeconds", "key-age-seconds"),
+            Map.entry("outageMinutes", "outage-minutes"));
+
+    /** The settings of a provider by the names of this request's fields. */
+    static List<ProviderResource.Fact> fields(ProviderDefinition provider) {
+        return Stream.of(ProviderSettings.class.getRecordComponents())
+                .map(RecordComponent::getName)
+                .flatMap(field -> Optional.ofNullable(PATHS.get(field))
+                        .map(provider.settings()::get)
+                        .map(value -> new ProviderResource.Fact(field, value))
+                        .stream())
+                .toList();
+    }
+
+    /**
+     * The provider that this request defines. It gets the stored secret only if that would go to the same place as
+     * before, so that no one can obtain the secret by naming a server of their own.
+     *
+     * @throws IllegalArgumentException if a setting is invalid or the secret is missing
+     */
+    ProviderDefinition appliedTo(OperatorSettings now, ProviderSecrets secrets) {
+        Optional<ProviderDefinition> stored = now.provider(provider);
+        ProviderDefinition merged = merged(stored, now.revision() + 1);
+        ProviderDefinition next = stored.filter(merged::hasSameSettings).orElse(merged);
+        if (secret != null) {
+            return next.withSecret(sealed(secret, secrets));
+        }
+        return next.withSecret(
+                stored.filter(merged::hasSameDestination)
+                        .map(ProviderDefinition::sealedSecret)
+                        .orElseThrow(
+                                () -> new IllegalArgumentException(
+                                        stored.isEmpty()
+                                                ? "secret: missing; expected the password of the service account, or the client secret"
+                                                : "secret: enter it again when you change the servers, the issuer, the account or the authorities")));
+    }
+
+    private ProviderDefinition merged(Optional<ProviderDefinition> stored, long revision) {
+        Map<String, String> values = new TreeMap<>();
+        stored.ifPresent(it -> values.putAll(it.settings()));
+        RequestText.fields(this).forEach((field, value) -> {
+            String path = PATHS.get(field);
+            if (path != null && value.toString().length() > MAX_SETTING_CHARS) {
+                throw new IllegalArgumentException(path + ": expected at most " + MAX_SETTING_CHARS + " characters");
+            } else if (path != null) {
+                values.put(path, value.toString());
+            }
+        });
+        String pem = authorities == null
+                ? stored.map(ProviderDefinition::authorities).orElse("")
+                : CertificatesPem.write(CertificatesPem.read(authorities));
+        ProviderDefinition given =
+                new ProviderDefinition(provider, kind(stored), TreePMap.from(values), pem, Octets.EMPTY, revision);
+        return new ProviderDefinition(
+                provider, given.kind(), ApiSettings.normalized(given), pem, Octets.EMPTY, revision);
+    }
+
+    private Kind kind(Optional<ProviderDefinition> stored) {
+        if (stored.isPresent()
+                && (kind == null || kind.equals(stored.get().kind().label()))) {
+            return stored.get().kind();
+        }
+        return Stream.of(Kind.values())
+                .filter(it -> stored.isEmpty() && it.label().equals(kind))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        stored.isEmpty()
+                                ? "kind: expected ldap or oidc"
+                                : "kind: a provider of another kind has this name"));
+    }
+
+    private Octets sealed(Pin given, ProviderSecrets secrets) {
+        try (Secret plain = new Pin(given.copy()).into(SecretMemory.ofProcess())) {
+            if (plain.length() == 0 || plain.length() > MAX_SECRET_BYTES) {
+                throw new IllegalArgumentException("secret: expected 1 to " + MAX_SECRET_BYTES + " bytes");
+            }
+            return plain.withBytes(bytes -> secrets.seal(provider, bytes));
+        }
+    }
+}

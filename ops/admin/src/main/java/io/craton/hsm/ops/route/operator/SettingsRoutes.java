@@ -1,0 +1,201 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.PermissionTable;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.settings.AccessRules;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.settings.OperatorSettingsCodec;
+import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.config.ApiSettings;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Builds the routes that read and change the operator settings, with the checks that all changes share. */
+final class SettingsRoutes {
+    /** Refuses a change. An {@link IllegalArgumentException} refuses it as malformed. */
+    static final class RefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final ProblemKind kind;
+
+        RefusedException(ProblemKind kind, String detail) {
+            super(detail);
+            this.kind = kind;
+        }
+    }
+
+    /**
+     * @param summary for approvers
+     * @param done a sentence for the operator who made the change
+     */
+    record Edit(OperatorSettings settings, ChangeSummary summary, String done) {}
+
+    @FunctionalInterface
+    interface Editor<Q> {
+        /** Has no side effects, because it also runs to describe the change, and again after a concurrent change. */
+        Edit edit(OperatorSettings now, ApiCall<Q> call);
+    }
+
+    /** The permissions for changes that operators need on a node without a majority, such as a backup. */
+    private static final Set<Permission> WITHOUT_MAJORITY =
+            Set.of(Permission.OPERATE_NODES, Permission.MAKE_BACKUP, Permission.VERIFY_AUDIT);
+
+    private final NodeAccess node;
+
+    SettingsRoutes(NodeAccess node) {
+        this.node = node;
+    }
+
+    <R> Route<Nothing, R> read(AdminOperation operation, Class<R> response, Function<OperatorSettings, R> view) {
+        return new Route<>(
+                operation,
+                Nothing.class,
+                response,
+                _ -> with(service -> view.apply(service.current().settings())));
+    }
+
+    <Q extends Record> Route<Q, ActionResult> change(AdminOperation operation, Class<Q> request, Editor<Q> editor) {
+        return changeWithCertificates(
+                operation, request, (now, call) -> editor.edit(now.rules().settings(), call));
+    }
+
+    /** As {@link #change}, for an editor that also reads the enrolled certificates. */
+    <Q extends Record> Route<Q, ActionResult> changeWithCertificates(
+            AdminOperation operation, Class<Q> request, BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor) {
+        return new Route<>(
+                        operation,
+                        request,
+                        ActionResult.class,
+                        call -> with(service -> commit(service, operation, editor, call)))
+                .describedBy(call -> with(service ->
+                        checked(editor, CertificateDuties.of(service), call).summary()));
+    }
+
+    private <Q> ActionResult commit(
+            OperatorSettingsService service,
+            AdminOperation operation,
+            BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor,
+            ApiCall<Q> call) {
+        AtomicReference<String> done = new AtomicReference<>("");
+        boolean changed = service.change(now -> {
+            CertificateDuties duties = new CertificateDuties(
+                    new AccessRules(now), service.certificates().fence());
+            Edit edit = checked(editor, duties, call);
+            if (!SeparationOfDuties.isCleared(operation, new Proposal(node, duties, call), edit.summary())) {
+                throw new RefusedException(ProblemKind.CONFLICT, Clearance.OVERTAKEN);
+            }
+            done.set(edit.done());
+            return edit.settings();
+        });
+        return new ActionResult(changed, changed ? Objects.requireNonNull(done.get()) : "Nothing to change.");
+    }
+
+    private static <Q> Edit checked(
+            BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor, CertificateDuties duties, ApiCall<Q> call) {
+        Edit edit = editor.apply(duties, call);
+        OperatorSettings now = duties.rules().settings();
+        OperatorSettings next = edit.settings();
+        if (grows(now.providers(), next.providers(), OperatorSettings.MAX_PROVIDERS)
+                || grows(now.roles(), next.roles(), OperatorSettings.MAX_ASSIGNMENTS)
+                || !OperatorSettingsCodec.fits(next.next())) {
+            throw new RefusedException(
+                    ProblemKind.FULL,
+                    "The cluster can store " + OperatorSettings.MAX_PROVIDERS + " providers and "
+                            + OperatorSettings.MAX_ASSIGNMENTS + " role assignments, in "
+                            + OperatorSettingsCodec.MAX_BYTES / 1024 + " KiB.");
+        }
+        if (!call.caller().id().equals(BreakGlass.ID)) {
+            refuseLockOut(now, next);
+        }
+        return edit;
+    }
+
+    private static boolean grows(Map<?, ?> now, Map<?, ?> next, int limit) {
+        return next.size() > Math.max(now.size(), limit);
+    }
+
+    private static void refuseLockOut(OperatorSettings now, OperatorSettings next) {
+        if (now.grants(Permission.MANAGE_OPERATORS) && !next.grants(Permission.MANAGE_OPERATORS)) {
+            throw new RefusedException(
+                    ProblemKind.CONFLICT,
+                    "No security officer would be left. Grant the role to another group or operator first.");
+        }
+        for (AdminOperation operation : AdminOperation.values()) {
+            int needed = next.approvers(operation);
+            if (needed > 0
+                    && ApiSettings.missingApprovers(now, operation, needed).isEmpty()
+                    && ApiSettings.missingApprovers(next, operation, needed).isPresent()) {
+                throw new RefusedException(
+                        ProblemKind.CONFLICT,
+                        "Too few operators would be left to approve " + operation.id()
+                                + ". Add approvers or change that rule first.");
+            }
+        }
+    }
+
+    /**
+     * Checks a caller against the latest settings and revocations. A node that was down or cut off may have admitted them under older
+     * ones, and must not make their change as soon as it has a majority again.
+     */
+    static RouteResult<Operator> confirmed(NodeAccess node, ApiCall<?> call, Permission permission) {
+        Operator caller = call.caller();
+        if (WITHOUT_MAJORITY.contains(permission)) {
+            return RouteResult.of(caller);
+        }
+        try {
+            Optional<OperatorSettingsService> service = node.operatorSettings();
+            Optional<AccessRules> rules = service.map(OperatorSettingsService::latest);
+            if (rules.filter(it -> it.revision() > 0).isPresent()
+                    && CertificateDuties.isRevoked(
+                            service.orElseThrow().certificates().latest(), call)) {
+                return CertificateDuties.revoked();
+            }
+            return rules.map(it -> it.revised(caller))
+                    .orElse(Optional.of(caller))
+                    .filter(operator -> operator.may(permission))
+                    .map(RouteResult::of)
+                    .orElseGet(() -> RouteResult.refused(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission)));
+        } catch (OperatorStateUnavailableException | AgreedState.UnavailableException e) {
+            return RouteResult.refused(ProblemKind.UNAVAILABLE, "Nothing was changed: " + e.getMessage() + ".");
+        }
+    }
+
+    /** Calls the settings service, and turns its refusals into results. */
+    <R> RouteResult<R> with(Function<OperatorSettingsService, R> next) {
+        try {
+            return node.operatorSettings().map(next).map(RouteResult::of).orElseGet(ServingNode::unavailable);
+        } catch (RefusedException e) {
+            return RouteResult.refused(e.kind, String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Invalid settings: " + e.getMessage() + ".");
+        } catch (OperatorStateUnavailableException e) {
+            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+        }
+    }
+
+    static List<String> labels(Set<Role> roles) {
+        return roles.stream().sorted().map(Role::label).toList();
+    }
+}

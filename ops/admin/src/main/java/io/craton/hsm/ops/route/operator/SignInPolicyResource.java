@@ -1,0 +1,107 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.settings.SignInPolicy;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.config.ApiSettings;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
+import io.craton.hsm.ops.route.operator.SettingsRoutes.RefusedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and changes the session limits and the rules for one-time codes. */
+public final class SignInPolicyResource {
+    /** @param replicated false while the configuration file of each node still applies */
+    record PolicyView(
+            long idleMinutes,
+            long absoluteMinutes,
+            List<String> secondFactorRoles,
+            String certificateSecondFactor,
+            boolean replicated) {}
+
+    /**
+     * Settings that are omitted stay as they are.
+     *
+     * @param certificateSecondFactor {@code exempt} or {@code required}
+     */
+    record PolicyChange(
+            @Nullable Integer idleMinutes,
+            @Nullable Integer absoluteMinutes,
+            @Nullable List<String> secondFactorRoles,
+            @Nullable String certificateSecondFactor)
+            implements Route.OnRecord {}
+
+    private final NodeAccess node;
+    private final SettingsRoutes settings;
+
+    public SignInPolicyResource(NodeAccess node) {
+        this.node = node;
+        this.settings = new SettingsRoutes(node);
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                settings.read(AdminOperation.SIGN_IN_POLICY_SHOW, PolicyView.class, SignInPolicyResource::view),
+                settings.change(AdminOperation.SIGN_IN_POLICY_SET, PolicyChange.class, this::set));
+    }
+
+    private static PolicyView view(OperatorSettings now) {
+        SignInPolicy policy = now.policy();
+        return new PolicyView(
+                Duration.ofMillis(policy.sessions().idleMillis()).toMinutes(),
+                Duration.ofMillis(policy.sessions().absoluteMillis()).toMinutes(),
+                SettingsRoutes.labels(policy.secondFactor().requiredFor()),
+                policy.certificatesNeedCode() ? "required" : "exempt",
+                now.revision() > 0);
+    }
+
+    private Edit set(OperatorSettings now, ApiCall<PolicyChange> call) {
+        PolicyChange change = call.request();
+        Map<String, String> values = new TreeMap<>(ApiSettings.settings(now.policy()));
+        BiConsumer<String, @Nullable Object> put =
+                (path, value) -> values.compute(path, (_, old) -> value == null ? old : value.toString());
+        put.accept("idle-minutes", change.idleMinutes());
+        put.accept("absolute-minutes", change.absoluteMinutes());
+        put.accept("certificate.second-factor", change.certificateSecondFactor());
+        if (change.secondFactorRoles() != null) {
+            put.accept(
+                    "second-factor",
+                    String.join(",", SettingsRoutes.labels(ApiSettings.roles(change.secondFactorRoles()))));
+        }
+        OperatorSettings next = now.with(ApiSettings.policy(values));
+        refuseLockOut(next.policy(), call.caller());
+        PolicyView view = view(next);
+        String words = "sessions end after " + view.idleMinutes() + " minutes without use or " + view.absoluteMinutes()
+                + " minutes in total; a one-time code is required for " + String.join(", ", view.secondFactorRoles())
+                + (next.policy().certificatesNeedCode() ? ", also" : ", except") + " with a client certificate";
+        return new Edit(
+                next,
+                ChangeSummary.of("Change the sign-in policy: " + words),
+                "Sign-in policy changed: " + words + ".");
+    }
+
+    private void refuseLockOut(SignInPolicy policy, Operator caller) {
+        if (caller.secondFactor() == Operator.SecondFactorUse.NOT_REQUIRED
+                && policy.secondFactorOf(caller.id().provider()).requires(caller.roles())
+                && node.operators()
+                        .map(signIn -> signIn.register().find(caller.id()))
+                        .filter(entry -> entry.secondFactor()
+                                || entry.mayEnrolUntilMillis().isPresent())
+                        .isEmpty()) {
+            throw new RefusedException(
+                    ProblemKind.CONFLICT,
+                    "You would need a one-time code, but you have no second factor and may not enrol one."
+                            + " Allow your enrolment first.");
+        }
+    }
+}

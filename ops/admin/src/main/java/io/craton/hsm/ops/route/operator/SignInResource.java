@@ -1,0 +1,130 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.auth.Credentials.ClientCertificate;
+import io.craton.hsm.auth.Credentials.NameAndPassword;
+import io.craton.hsm.auth.SessionToken;
+import io.craton.hsm.auth.signin.SourceAddress;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Done;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.operator.SignInView.OperatorView;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sign-in with a password or a client certificate, followed by a one-time code if the operator's roles require one. A
+ * sign-in can continue on any node.
+ */
+public final class SignInResource {
+    /** @param provider a name from {@code GET /api/v1/providers} */
+    record PasswordRequest(String provider, String name, Pin password) {}
+
+    /** @param pending the token from the previous step */
+    record Code(Pin pending, Pin code) {}
+
+    record Pending(Pin pending) {}
+
+    record Token(Pin token) {}
+
+    /** @param uri for an authenticator app; {@code svg} shows it as a QR code */
+    record EnrolmentView(String uri, String svg) {}
+
+    /**
+     * @param providers the password providers
+     * @param openId the OpenID providers, for device and console sign-in
+     */
+    record ProvidersView(List<String> providers, List<String> openId) {}
+
+    private final NodeAccess node;
+
+    public SignInResource(NodeAccess node) {
+        this.node = node;
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(
+                        AdminOperation.SIGN_IN_LIST_PROVIDERS,
+                        Nothing.class,
+                        ProvidersView.class,
+                        _ -> OptionalServices.ofSignIn(
+                                node,
+                                signIn -> RouteResult.of(
+                                        new ProvidersView(signIn.providers(), signIn.openIdProviders())))),
+                new Route<>(AdminOperation.SIGN_IN_PASSWORD, PasswordRequest.class, SignInView.class, this::signIn),
+                new Route<>(
+                        AdminOperation.SIGN_IN_CERTIFICATE, Nothing.class, SignInView.class, this::signInByCertificate),
+                new Route<>(AdminOperation.SIGN_IN_CODE, Code.class, SignInView.class, this::finish),
+                new Route<>(AdminOperation.SIGN_IN_ENROL, Pending.class, EnrolmentView.class, this::enrol),
+                new Route<>(
+                        AdminOperation.SIGN_IN_SHOW,
+                        Nothing.class,
+                        OperatorView.class,
+                        call -> RouteResult.of(OperatorView.of(call.caller()))),
+                new Route<>(AdminOperation.SIGN_IN_END, Token.class, Done.class, this::signOut));
+    }
+
+    private RouteResult<SignInView> signIn(ApiCall<PasswordRequest> call) {
+        PasswordRequest entered = call.request();
+        return OptionalServices.ofSignIn(node, signIn -> {
+            try (Pin password = entered.password();
+                    NameAndPassword shown = new NameAndPassword(entered.name(), password.copy())) {
+                return SignInView.of(signIn.signIn(entered.provider(), shown, SourceAddress.ofLiteral(call.source())));
+            }
+        });
+    }
+
+    private RouteResult<SignInView> finish(ApiCall<Code> call) {
+        return OptionalServices.ofSignIn(node, signIn -> {
+            char[] code = call.request().code().copy();
+            try (Pin entered = call.request().code();
+                    Pin pending = call.request().pending()) {
+                return token(pending)
+                        .map(token -> SignInView.of(signIn.finish(token, code, SourceAddress.ofLiteral(call.source()))))
+                        .orElseGet(SignInView::refused);
+            } finally {
+                Arrays.fill(code, '\0');
+            }
+        });
+    }
+
+    private RouteResult<EnrolmentView> enrol(ApiCall<Pending> call) {
+        return OptionalServices.ofSignIn(node, signIn -> {
+            try (Pin pending = call.request().pending()) {
+                return token(pending)
+                        .flatMap(signIn::enrol)
+                        .map(enrolment -> RouteResult.of(new EnrolmentView(enrolment.uri(), enrolment.svg())))
+                        .orElseGet(SignInView::refused);
+            }
+        });
+    }
+
+    private RouteResult<Done> signOut(ApiCall<Token> call) {
+        return OptionalServices.ofSignIn(node, signIn -> {
+            try (Pin token = call.request().token()) {
+                token(token).ifPresent(signIn::signOut);
+                return RouteResult.of(Done.DONE);
+            }
+        });
+    }
+
+    private static Optional<SessionToken> token(Pin text) {
+        return SessionToken.parse(text.text());
+    }
+
+    private RouteResult<SignInView> signInByCertificate(ApiCall<Nothing> call) {
+        return OptionalServices.ofSignIn(
+                node,
+                signIn -> call.chain().isEmpty()
+                        ? SignInView.refused()
+                        : SignInView.of(signIn.signIn(
+                                new ClientCertificate(call.chain()), SourceAddress.ofLiteral(call.source()))));
+    }
+}

@@ -1,0 +1,73 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.SessionToken;
+import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.route.RouteResult;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a sign-in step.
+ *
+ * @param state {@code signed-in}; {@code code-needed} or {@code enrolment-needed} if the sign-in continues with {@code
+ *     pending}; {@code waiting} or {@code slow-down} until the user confirms it on another device
+ * @param token to be sent as {@code Authorization: Bearer TOKEN}
+ */
+record SignInView(
+        String state, @Nullable String token, @Nullable String pending, SignInView.@Nullable OperatorView operator) {
+    /** @param secondFactor {@code shown}, {@code not-required} or {@code exempt} */
+    record OperatorView(String provider, String name, List<String> roles, String secondFactor) {
+        static OperatorView of(Operator operator) {
+            return new OperatorView(
+                    operator.id().provider(),
+                    operator.id().name(),
+                    operator.roles().stream().sorted().map(Role::label).toList(),
+                    operator.secondFactor().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        }
+    }
+
+    /** Closes the token in {@code result}; this response is the only place where it appears. */
+    static RouteResult<SignInView> of(SignIn result) {
+        return switch (result) {
+            case SignIn.Accepted(Operator operator, SessionToken token) -> {
+                try (token) {
+                    yield RouteResult.of(new SignInView("signed-in", token.text(), null, OperatorView.of(operator)));
+                }
+            }
+            case SignIn.SecondFactorNeeded(SessionToken pending) -> nextStep("code-needed", pending);
+            case SignIn.EnrolmentNeeded(SessionToken pending) -> nextStep("enrolment-needed", pending);
+            case SignIn.Refused(SignInRefusal refusal) ->
+                switch (refusal.reason()) {
+                    case PENDING -> RouteResult.of(new SignInView("waiting", null, null, null));
+                    case ASKED_TOO_OFTEN -> RouteResult.of(new SignInView("slow-down", null, null, null));
+                    case WRONG_CREDENTIALS,
+                            UNKNOWN_NAME,
+                            MALFORMED,
+                            ACCOUNT_UNUSABLE,
+                            CERTIFICATE_REFUSED,
+                            TOKEN_REFUSED,
+                            REFERRAL,
+                            NO_ROLE,
+                            LOCKED_OUT,
+                            NO_SECOND_FACTOR,
+                            PROVIDER_UNAVAILABLE -> RouteResult.refused(ProblemKind.NOT_SIGNED_IN, refusal.message());
+                };
+        };
+    }
+
+    private static RouteResult<SignInView> nextStep(String state, SessionToken pending) {
+        try (pending) {
+            return RouteResult.of(new SignInView(state, null, pending.text(), null));
+        }
+    }
+
+    /** The response is the same for every reason, so that it reveals nothing. */
+    static <R> RouteResult<R> refused() {
+        return RouteResult.refused(ProblemKind.NOT_SIGNED_IN, SignInRefusal.MESSAGE);
+    }
+}

@@ -1,0 +1,5 @@
+/** The routes for operators, roles and approvals. */
+@NullMarked
+package io.craton.hsm.ops.route.operator;
+
+import org.jspecify.annotations.NullMarked;

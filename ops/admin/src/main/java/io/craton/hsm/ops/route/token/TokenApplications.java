@@ -1,0 +1,71 @@
+package io.craton.hsm.ops.route.token;
+
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route.Done;
+import io.craton.hsm.ops.route.RouteResult;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What the registry of applications says about tokens. Thread-safe. */
+record TokenApplications(NodeAccess node) {
+    SlotGrants grants(SlotId slot) {
+        return new SlotGrants(
+                namesWith(grant -> !grant.slots().isAll() && grant.covers(slot)),
+                namesWith(grant -> grant.slots().isAll()));
+    }
+
+    private List<String> namesWith(Predicate<Grant> wanted) {
+        return registered().stream()
+                .filter(application -> application.policy().grants().stream().anyMatch(wanted))
+                .map(RegisteredApplication::name)
+                .toList();
+    }
+
+    private List<RegisteredApplication> registered() {
+        return node.applications()
+                .map(service -> service.current().applications())
+                .orElse(List.of());
+    }
+
+    /** Removes the slot from all grants that name it. Grants in configuration files stay until the cluster is upgraded. */
+    RouteResult<Done> withdraw(SlotId slot, ApiCall<?> call) {
+        try {
+            if (node.applications().orElse(null) instanceof ApplicationService service
+                    && service.read().isImported()
+                    && service.change(
+                                    new ApplicationCommand.WithdrawSlot(slot),
+                                    call.caller().id().toString())
+                            instanceof ApplicationService.Result.Refused(var refusal)) {
+                return RouteResult.refused(ProblemKind.CONFLICT, refusal.message());
+            }
+            return RouteResult.of(Done.DONE);
+        } catch (UnavailableException e) {
+            return RouteResult.refused(
+                    ProblemKind.UNAVAILABLE,
+                    "The token was not deleted, because its grants could not be removed: " + e.getMessage() + ".");
+        }
+    }
+
+    /** Tokens know only a hash of each owner. Registered applications and the caller are recognised by it. */
+    Function<OwnerId, String> ownerNames(OperatorId caller) {
+        return owner -> owner.equals(new Peer.Operator(caller.folded().toString()).owner())
+                ? caller.toString()
+                : registered().stream()
+                        .filter(it -> owner.equals(new Peer.Named(it.name(), "", it.generation()).owner()))
+                        .map(RegisteredApplication::name)
+                        .findFirst()
+                        .orElse("another operator or client (" + owner + ")");
+    }
+}

@@ -1,0 +1,45 @@
+package io.craton.hsm.ops.cli.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.Locale;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The command line maps every problem that the API can return to an exit code. */
+class ApiErrorsTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The switch is exhaustive, so a new kind must be handled here. */
+    @ParameterizedTest
+    @EnumSource(ProblemKind.class)
+    void everyKindOfRefusalHasItsExitCode(ProblemKind kind) throws Exception {
+        int expected = switch (kind) {
+            case MALFORMED_REQUEST, METHOD_NOT_ALLOWED, TOO_LARGE, WRONG_CONTENT_TYPE -> ExitCode.USAGE;
+            case NOT_SIGNED_IN, CODE_NEEDED, CROSS_ORIGIN, NOT_ALLOWED, WRONG_PIN, WRONG_SECRET, PIN_LOCKED ->
+                ExitCode.DENIED;
+            case UNAVAILABLE, OUTCOME_UNKNOWN, STORAGE_FAILED, SEALED -> ExitCode.UNAVAILABLE;
+            case NOT_FOUND,
+                    CONFLICT,
+                    KEY_REUSED,
+                    REFUSED,
+                    PASSWORD_NEEDED,
+                    TOO_MANY_REQUESTS,
+                    TOO_MANY_ATTEMPTS,
+                    DEFECT,
+                    FULL -> ExitCode.FAILED;
+        };
+        String type = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        JsonNode problem = JSON.readTree(
+                "{\"type\":\"urn:craton-hsm:problem:" + type + "\",\"title\":\"t\",\"detail\":\"what is wrong.\"}");
+
+        CliException refused = ApiErrors.of(kind.status(), problem);
+
+        assertThat(refused.exitCode()).isEqualTo(expected);
+        assertThat(refused).hasMessageStartingWith("what is wrong.");
+    }
+}

@@ -1,0 +1,208 @@
+package io.craton.hsm.ops.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.actors.edge.object.RotationService;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.crypto.seal.PinWrap;
+import io.craton.hsm.ops.alerts.AlertBoard;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.attest.AttestationService;
+import io.craton.hsm.ops.audit.AuditLogService;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.backup.TokenBackups;
+import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.operators.OperatorSettingsService;
+import io.craton.hsm.ops.operators.OperatorSignInService;
+import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** API resources backed by in-memory tokens. */
+public final class Fixture implements NodeAccess, AutoCloseable {
+    public final InMemoryNode node = InMemoryNode.blank();
+    public final HsmService hsm = node.service();
+    public final FakeAdmin admin = new FakeAdmin(node);
+    public final TokenSessions sessions = new TokenSessions(this);
+    public String operator = "anne";
+    public Optional<OperatorSignInService> service = Optional.empty();
+    public Optional<ApplicationService> applications = Optional.empty();
+    public int selfTests;
+    public Optional<ApprovalService> approvals = Optional.empty();
+
+    @Override
+    public Optional<AdminService> admin() {
+        return Optional.of(admin);
+    }
+
+    @Override
+    public Optional<HsmService> hsm() {
+        return Optional.of(hsm);
+    }
+
+    @Override
+    public Optional<ApprovalService> approvals() {
+        return approvals;
+    }
+
+    @Override
+    public Optional<ApplicationService> applications() {
+        return applications;
+    }
+
+    @Override
+    public Optional<TokenBackups> tokenBackups() {
+        InMemoryNode.Internals it = node.internals();
+        return Optional.of(new TokenBackups(it.tokens(), it.crypto(), it.key(), "test", "1", PinWrap.MIN_ITERATIONS));
+    }
+
+    @Override
+    public AuditLogService audit() {
+        return MemoryTrail.service();
+    }
+
+    @Override
+    public Optional<KeyReplacement> keys() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<ClusterUpgrade> upgrade() {
+        return Optional.empty();
+    }
+
+    Optional<AttestationService> attestation = Optional.empty();
+
+    @Override
+    public Optional<AttestationService> attestation() {
+        return attestation;
+    }
+
+    public Optional<OperatorSettingsService> settings = Optional.empty();
+
+    @Override
+    public Optional<OperatorSettingsService> operatorSettings() {
+        return settings;
+    }
+
+    @Override
+    public Optional<OperatorSignInService> operators() {
+        return service;
+    }
+
+    @Override
+    public void repeatSelfTests() {
+        selfTests++;
+    }
+
+    @Override
+    public AlertBoard alerts() {
+        return new AlertBoard();
+    }
+
+    @Override
+    public Optional<RotationService> rotation() {
+        return Optional.of(node.rotation());
+    }
+
+    @Override
+    public long tokenChanges() {
+        return 0;
+    }
+
+    @Override
+    public NodeDescription self() {
+        return new NodeDescription(
+                "n1",
+                "1",
+                new NodeDescription.Levels(2, 2),
+                1,
+                true,
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    /**
+     * Calls the route in {@code routes} that matches {@code method} and {@code path}. Variables are name-value pairs.
+     */
+    public RouteResult<?> call(
+            List<Route<?, ?>> routes, String method, String path, Record request, String... variables) {
+        Route<?, ?> route = routes.stream()
+                .filter(each ->
+                        each.method().name().equals(method) && each.path().equals(path))
+                .findFirst()
+                .orElseThrow();
+        assertThat(request).isInstanceOf(route.request());
+        return handle(route, request, variables);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <Q extends Record, R> RouteResult<R> handle(Route<?, ?> route, Q request, String... variables) {
+        Map<String, String> parameters = new HashMap<>();
+        for (int i = 0; i < variables.length; i += 2) {
+            parameters.put(variables[i], variables[i + 1]);
+        }
+        return ((Route<Q, R>) route)
+                .handler()
+                .handle(new ApiCall<>(
+                        "0123",
+                        "192.0.2.1",
+                        List.of(),
+                        Optional.of(new Operator(
+                                new OperatorId("certificate", operator),
+                                Set.of(Role.CRYPTO_OFFICER),
+                                SecondFactorUse.NOT_REQUIRED)),
+                        parameters,
+                        request,
+                        System.nanoTime() + Duration.ofSeconds(10).toNanos()));
+    }
+
+    public static <T> T value(RouteResult<?> answer, Class<T> type) {
+        return switch (answer) {
+            case RouteResult.Value<?>(Object value) -> type.cast(value);
+            case RouteResult.WithStatus<?>(int _, Object value) -> type.cast(value);
+            case RouteResult.Refused<?>(Problem problem) -> throw new AssertionError("refused: " + problem);
+            case RouteResult.Pending<?>(PendingApproval approval) -> throw new AssertionError("not done: " + approval);
+            case RouteResult.Approved<?> approved -> value(approved.answer(), type);
+        };
+    }
+
+    public static void assertRefused(RouteResult<?> answer, int status, @Nullable String fault) {
+        assertThat(answer).isInstanceOfSatisfying(RouteResult.Refused.class, refused -> {
+            assertThat(refused.problem().status()).isEqualTo(status);
+            assertThat(refused.problem().fault()).isEqualTo(fault);
+        });
+    }
+
+    /** The reason for the refusal. */
+    public static String reason(RouteResult<?> answer) {
+        assertThat(answer).isInstanceOf(RouteResult.Refused.class);
+        return ((RouteResult.Refused<?>) answer).problem().detail();
+    }
+
+    public static Pin pin(String text) {
+        return new Pin(text.toCharArray());
+    }
+
+    @Override
+    public void close() {
+        sessions.close();
+    }
+}

@@ -1,0 +1,284 @@
+package io.craton.hsm.ops.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.Caller;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.ops.attest.AttestationService;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.route.application.TokenSessionResource;
+import io.craton.hsm.ops.route.key.InventoryResource;
+import io.craton.hsm.ops.route.key.KeyCertificateResource;
+import io.craton.hsm.ops.route.key.KeyDetailResource;
+import io.craton.hsm.ops.route.key.KeyExportResource;
+import io.craton.hsm.ops.route.key.KeyImportResource;
+import io.craton.hsm.ops.route.key.KeyLimitResource;
+import io.craton.hsm.ops.route.key.KeyResource;
+import io.craton.hsm.ops.route.key.KeyStateResource;
+import io.craton.hsm.ops.route.key.MigrationResource;
+import io.craton.hsm.ops.route.key.ObjectResource;
+import io.craton.hsm.ops.route.key.RotationResource;
+import io.craton.hsm.ops.route.key.UsageResource;
+import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.StatefulSigningResource;
+import io.craton.hsm.ops.route.transfer.AttestationKeyResource;
+import io.craton.hsm.ops.route.transfer.StatementResource;
+import io.craton.hsm.ops.route.transfer.TransferExportResource;
+import io.craton.hsm.ops.route.transfer.TransferImportResource;
+import io.craton.hsm.ops.route.transfer.TransportKeyResource;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The routes for keys on a real in-memory node, called with JSON as a crypto officer who has opened the demo token. */
+public final class KeyFixture implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public static final String SO_PIN = "87654321";
+
+    private final Fixture fixture;
+    private final int slot;
+    private final String session;
+
+    public final RouteCaller.Caller caller = new RouteCaller.Caller(
+            new Operator(
+                    new OperatorId("certificate", "anne"), Set.of(Role.CRYPTO_OFFICER), SecondFactorUse.NOT_REQUIRED),
+            "192.0.2.1");
+
+    public final RouteCaller api;
+
+    public KeyFixture() {
+        this(new Fixture(), 0, "demo");
+    }
+
+    /** The same for a second token. Closing either closes both. */
+    public KeyFixture second() {
+        fixture.admin.allSlotsAnswer = true;
+        return new KeyFixture(fixture, 1, "second");
+    }
+
+    private KeyFixture(Fixture fixture, int slot, String label) {
+        this.fixture = fixture;
+        this.slot = slot;
+        api = new RouteCaller(routes(fixture), new MemoryTrail().operators());
+        fixture.node.initialize(new SlotId(slot), label);
+        session = done(api.ask(
+                        caller,
+                        AdminOperation.TOKEN_SESSION_OPEN,
+                        Map.of("slot", Integer.toString(slot)),
+                        Map.of(),
+                        json(Map.of("pin", "1234"))))
+                .path("tokenSession")
+                .asText();
+    }
+
+    private static List<Route<?, ?>> routes(Fixture fixture) {
+        return Stream.of(
+                        new SlotResource(fixture).routes(),
+                        new TokenSessionResource(fixture, fixture.sessions).routes(),
+                        new ObjectResource(fixture, fixture.sessions).routes(),
+                        new KeyResource(fixture, fixture.sessions).routes(),
+                        new KeyDetailResource(fixture, fixture.sessions, false).routes(),
+                        new KeyImportResource(fixture, fixture.sessions).routes(),
+                        new KeyStateResource(fixture).routes(),
+                        new RotationResource(fixture, fixture.sessions).routes(),
+                        new InventoryResource(fixture, "test").routes(),
+                        new KeyExportResource(fixture, fixture.sessions).routes(),
+                        new MigrationResource(fixture, fixture.sessions).routes(),
+                        new KeyLimitResource(fixture, fixture.sessions).routes(),
+                        new StatefulSigningResource(fixture).routes(),
+                        new KeyCertificateResource(fixture, fixture.sessions).routes(),
+                        new AttestationKeyResource(fixture).routes(),
+                        new StatementResource(fixture, fixture.sessions).routes(),
+                        new TransportKeyResource(fixture, fixture.sessions).routes(),
+                        new TransferExportResource(fixture, fixture.sessions).routes(),
+                        new TransferImportResource(fixture, fixture.sessions).routes(),
+                        new UsageResource(fixture).routes())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    public void attestWith(AttestationService service) {
+        fixture.attestation = Optional.of(service);
+    }
+
+    public Reply asSecurityOfficer(AdminOperation operation, Map<String, ?> fields) {
+        Operator officer = new Operator(
+                new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
+        return api.ask(
+                new RouteCaller.Caller(officer, "192.0.2.2"),
+                operation,
+                Map.of("slot", Integer.toString(slot)),
+                Map.of(),
+                json(fields));
+    }
+
+    public void allowStatefulSigning() {
+        done(asSecurityOfficer(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, Map.of("enabled", true, "acceptRisk", true)));
+    }
+
+    public String labelled(String label) {
+        return list(Map.of("search", label)).at("/keys/0/key").asText();
+    }
+
+    /** Sends one request as the user of the operator's session. */
+    public <R> Outcome<R> once(Function<SessionHandle, HsmRequest<R>> request) {
+        TokenSession open =
+                fixture.sessions.find(session, caller.operator().id()).orElseThrow();
+        return open.use(
+                System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
+                call -> fixture.hsm.ask(call, request.apply(open.handle())));
+    }
+
+    public NodeAccess node() {
+        return fixture;
+    }
+
+    /** @param key the path variable for a key or an object; empty if the route has none */
+    public Reply call(AdminOperation operation, String key, Map<String, ?> fields) {
+        Map<String, String> path = new HashMap<>();
+        operation
+                .variables()
+                .forEach(name -> path.put(name, name.equals(AdminOperation.TOKEN_SESSION) ? session : key));
+        path.replace("slot", "0");
+        return operation.method().hasBody()
+                ? api.ask(caller, operation, path, Map.of(), json(fields))
+                : api.ask(
+                        caller,
+                        operation,
+                        path,
+                        JSON.convertValue(fields, new TypeReference<Map<String, String>>() {}),
+                        new byte[0]);
+    }
+
+    /** Like {@link #call}, for a body with numbers. */
+    public Reply post(AdminOperation operation, String key, String json) {
+        return api.ask(
+                caller,
+                operation,
+                Map.of(AdminOperation.TOKEN_SESSION, session, "key", key),
+                Map.of(),
+                json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public String generate(String type, String label) {
+        return done(call(AdminOperation.KEY_GENERATE, "", Map.of("type", type, "label", label)))
+                .path("key")
+                .asText();
+    }
+
+    public JsonNode list(Map<String, String> query) {
+        return done(call(AdminOperation.KEY_LIST, "", query));
+    }
+
+    public JsonNode show(String key) {
+        return done(call(AdminOperation.KEY_SHOW, key, Map.of()));
+    }
+
+    /** Runs requests as an application that has logged in, and waits until the token has its counts. */
+    public void as(String application, int times, Function<SessionHandle, HsmRequest<?>> request) {
+        ApplicationId id =
+                fixture.hsm.admit(new Peer.Named(application, "test")).application();
+        AtomicLong sequence = new AtomicLong();
+        Supplier<Call> calls = () -> {
+            Call call = new Call(
+                    id, sequence.incrementAndGet(), sequence.get(), System.nanoTime() + TimeUnit.MINUTES.toNanos(1), 0);
+            call.names().by(Caller.application(application, "test"));
+            return call;
+        };
+        SessionHandle handle = ((Outcome.Done<SessionHandle>)
+                        fixture.hsm.ask(calls.get(), new HsmRequest.OpenSession(new SlotId(slot), true)))
+                .value();
+        var _ = fixture.hsm.ask(
+                calls.get(),
+                new HsmRequest.Login(
+                        handle,
+                        io.craton.hsm.core.id.Role.USER,
+                        Fixture.pin("1234").into(fixture.hsm.secrets())));
+        for (int i = 0; i < times; i++) {
+            var _ = fixture.hsm.ask(calls.get(), request.apply(handle));
+        }
+        fixture.node.keyUses().report().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+
+    public void sign(String application, String key, Mechanism mechanism, int times) {
+        OperationSpec use =
+                new OperationSpec(mechanism, MechanismParameters.None.NONE, new ObjectHandle(Long.parseLong(key)));
+        as(application, times, handle -> new HsmRequest.Sign(handle, use, Input.of(new byte[32])));
+    }
+
+    public static JsonNode done(Reply reply) {
+        return reply.answer().orElseThrow(() -> new AssertionError(reply));
+    }
+
+    public static String refusal(Reply reply) {
+        assertThat(reply).isInstanceOf(Reply.Refused.class);
+        return ((Reply.Refused) reply).detail();
+    }
+
+    private static byte[] json(Map<String, ?> fields) {
+        return JSON.valueToTree(fields).toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void close() {
+        fixture.close();
+    }
+
+    /** Sends one request in the operator's token session. */
+    public <R> Outcome<R> ask(Function<SessionHandle, HsmRequest<R>> request) {
+        TokenSession open =
+                fixture.sessions.find(session, caller.operator().id()).orElseThrow();
+        return open.use(
+                System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
+                call -> fixture.hsm.ask(call, request.apply(open.handle())));
+    }
+
+    public InMemoryNode token() {
+        return fixture.node;
+    }
+
+    /** Logs the operator out of the token, and keeps the session. */
+    public void logOut() {
+        assertThat(ask(HsmRequest.Logout::new).isDone()).isTrue();
+    }
+
+    public void logIn() {
+        assertThat(ask(handle -> new HsmRequest.Login(
+                                handle,
+                                io.craton.hsm.core.id.Role.USER,
+                                Fixture.pin("1234").into(fixture.hsm.secrets())))
+                        .isDone())
+                .isTrue();
+    }
+}

@@ -1,0 +1,260 @@
+package io.craton.hsm.ops.route.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.application.RegistryResource.ApplicationChanged;
+import io.craton.hsm.ops.route.application.RegistryResource.GrantRequest;
+import io.craton.hsm.ops.route.application.RegistryResource.KeyFilter;
+import io.craton.hsm.ops.route.application.RegistryResource.NewApplication;
+import io.craton.hsm.ops.route.application.RegistryResource.RegisteredApplications;
+import io.craton.hsm.ops.route.token.RecoveryResource;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real service on two nodes with different configuration files. */
+class RegistryResourceTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final List<Runnable> LISTENERS = new CopyOnWriteArrayList<>();
+
+    private static AgreedCluster cluster;
+    private static ApplicationService first;
+    private static ApplicationService second;
+
+    private final Fixture fixture = new Fixture();
+    private final List<Route<?, ?>> routes = new RegistryResource(fixture).routes();
+
+    RegistryResourceTest() {
+        fixture.applications = Optional.of(first);
+    }
+
+    @BeforeAll
+    static void startBoth(@TempDir Path folder) {
+        cluster = new AgreedCluster(folder, List.of(ApplicationService.KIND));
+        first = start("n1", "listed");
+        await().atMost(PATIENCE).until(() -> first.current().isImported());
+        second = start("n2", "ignored");
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> second.read().isImported());
+    }
+
+    private static ApplicationService start(String name, String configured) {
+        AgreedCluster.Node node = cluster.node(name);
+        return new ApplicationService(
+                node.system(),
+                node.consensus(),
+                node.states(),
+                List.of(new Application(configured, Set.of("www"), Set.of(), SlotSet.of(List.of(0)))),
+                listener -> {
+                    LISTENERS.add(listener);
+                    return () -> LISTENERS.remove(listener);
+                },
+                _ -> {},
+                Clock.systemUTC());
+    }
+
+    @Test
+    void aDeletedTokenLeavesNoGrantsToTheNextTokenInItsSlot() throws UnavailableException {
+        fixture.node.initialize(new SlotId(1), "payments");
+        fixture.admin.allSlotsAnswer = true;
+        first.change(
+                new ApplicationCommand.Create(
+                        "payer",
+                        ApplicationCommand.Settings.of(List.of(new Credential.CommonName("payer")), List.of())),
+                "anne");
+        first.change(new ApplicationCommand.AddGrant("payer", Grant.parse("slot=0,1 keys=all allow=use")), "anne");
+        List<Route<?, ?>> recovery = new RecoveryResource(fixture).routes();
+        String path = "/api/v1/slots/{slot}/blank";
+        String serial = fixture.node.token(new SlotId(1)).view().serial();
+
+        Fixture.assertRefused(
+                fixture.call(recovery, "POST", path, new RecoveryResource.BlankRequest("00"), "slot", "1"),
+                422,
+                "ARGUMENTS_BAD");
+        assertThat(first.read().find("payer").orElseThrow().policy().sees(new SlotId(1)))
+                .isTrue();
+        Fixture.value(
+                fixture.call(recovery, "POST", path, new RecoveryResource.BlankRequest(serial), "slot", "1"),
+                Route.Done.class);
+
+        assertThat(first.read().find("payer").orElseThrow().policy().grants())
+                .containsExactly(Grant.parse("slot=0 keys=all allow=use"));
+    }
+
+    @AfterEach
+    void closeFixture() {
+        fixture.close();
+    }
+
+    @AfterAll
+    static void stop() {
+        first.close();
+        second.close();
+        cluster.close();
+    }
+
+    private RouteResult<?> call(AdminOperation operation, Record request, String name) {
+        return fixture.call(routes, operation.method().name(), operation.path(), request, "name", name);
+    }
+
+    private ApplicationChanged changed(AdminOperation operation, Record request, String name) {
+        return Fixture.value(call(operation, request, name), ApplicationChanged.class);
+    }
+
+    private static NewApplication named(String name, String... credentials) {
+        return new NewApplication(name, null, List.of(credentials), null, null, null, null, null);
+    }
+
+    private void create(String name, String grant) {
+        changed(AdminOperation.APPLICATION_CREATE, named(name), "");
+        changed(AdminOperation.APPLICATION_GRANT, new GrantRequest(grant), name);
+    }
+
+    private List<String> listed(KeyFilter filter) {
+        return Fixture.value(call(AdminOperation.APPLICATION_LIST_REGISTERED, filter, ""), RegisteredApplications.class)
+                .applications()
+                .stream()
+                .map(ApplicationEntry::name)
+                .toList();
+    }
+
+    @Test
+    void onlyTheFirstFileIsImported() throws UnavailableException {
+        assertThat(second.read().applications())
+                .extracting(RegisteredApplication::name)
+                .contains("listed")
+                .doesNotContain("ignored");
+        assertThat(Fixture.value(call(AdminOperation.APPLICATION_SHOW, new Nothing(), "listed"), ApplicationEntry.class)
+                        .changedBy())
+                .isEqualTo("configuration file of n1");
+    }
+
+    @Test
+    void aNodeThatConfirmsAChangeHasItInEffect() {
+        create("mail", "slot=0 label=dkim");
+        // A busy machine may miss the time for a confirmation. Repeating a revocation asks again.
+        await().atMost(PATIENCE)
+                .until(() -> changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "mail")
+                        .unconfirmedNodes()
+                        .isEmpty());
+        assertThat(second.current().find("mail").orElseThrow().revoked()).isTrue();
+    }
+
+    @Test
+    void theReplyNamesANodeThatIsCutOffWhichCatchesUpLater() {
+        create("lost", "slot=0 label=lost");
+        cluster.consensus().cut("n2");
+        try {
+            ApplicationChanged revoked = changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "lost");
+            assertThat(revoked.unconfirmedNodes()).contains("n2");
+            assertThat(revoked.words()).contains("Not confirmed by", "n2", "8 seconds");
+        } finally {
+            cluster.consensus().heal("n2");
+        }
+        await().atMost(PATIENCE)
+                .until(() -> second.current()
+                        .find("lost")
+                        .filter(RegisteredApplication::revoked)
+                        .isPresent());
+    }
+
+    @Test
+    void aRevocationClosesSessionsThatNoGatewayKnows() {
+        SlotId slot = new SlotId(0);
+        var _ = InMemoryNode.withDemoToken();
+        fixture.admin.allSlotsAnswer = true;
+        create("orphan", "slot=0 keys=all");
+        long generation = await().atMost(PATIENCE)
+                .until(() -> first.current().find("orphan"), Optional::isPresent)
+                .orElseThrow()
+                .generation();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        ApplicationId own =
+                fixture.hsm.admit(new Peer.Named("orphan", "", generation)).application();
+        ApplicationId other = fixture.hsm.admit(new Peer.Named("other", "")).application();
+        for (ApplicationId process : List.of(own, other)) {
+            assertThat(fixture.hsm.ask(new Call(process, 1, 1, deadline, 0), new HsmRequest.OpenSession(slot, false)))
+                    .isInstanceOf(Outcome.Done.class);
+        }
+
+        assertThat(changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "orphan")
+                        .sessionsClosed())
+                .isTrue();
+
+        assertThat(fixture.admin
+                        .applications(slot, Optional.empty(), 10, deadline)
+                        .map(page -> page.entries().stream()
+                                .filter(it -> it.sessions() > 0)
+                                .map(it -> it.application())
+                                .toList()))
+                .isEqualTo(Outcome.done(List.of(other)));
+    }
+
+    @Test
+    void listsTheApplicationsWhoseGrantsMayCoverAKey() {
+        create("by-prefix", "slot=1 label=tls-*");
+        create("by-id", "slot=1 id=0a");
+        create("elsewhere", "slot=1 label=ssh");
+        assertThat(listed(new KeyFilter(1, "tls-www", null))).containsExactly("by-id", "by-prefix");
+        assertThat(listed(new KeyFilter(1, "tls-www", "0b"))).containsExactly("by-prefix");
+        assertThat(listed(new KeyFilter(0, "tls-www", null))).contains("listed").doesNotContain("by-prefix");
+        Fixture.assertRefused(
+                call(AdminOperation.APPLICATION_LIST_REGISTERED, new KeyFilter(1, null, "xyz"), ""), 400, null);
+    }
+
+    @Test
+    void refusesInvalidRequests() {
+        Fixture.assertRefused(call(AdminOperation.APPLICATION_CREATE, named("x", "web"), ""), 400, null);
+        Fixture.assertRefused(call(AdminOperation.APPLICATION_CREATE, named("x", "user:www"), ""), 409, null);
+        Fixture.assertRefused(call(AdminOperation.APPLICATION_GRANT, new GrantRequest("slot=0"), "listed"), 400, null);
+        Fixture.assertRefused(
+                call(AdminOperation.APPLICATION_GRANT, new GrantRequest("slot=2 keys=all"), "listed"), 400, null);
+        Fixture.assertRefused(call(AdminOperation.APPLICATION_REVOKE, new Nothing(), "unknown"), 404, null);
+    }
+
+    @Test
+    void anApprovedGrantDoesNotApplyToALaterApplicationOfTheSameName() throws UnavailableException {
+        ApplicationCommand grant = new ApplicationCommand.AddGrant("twice", Grant.parse("slot=0 label=root"));
+        create("twice", "slot=0 label=twice");
+        ChangeSummary approved = RegistryWords.of(first.read(), grant);
+        assertThat(approved.words())
+                .isEqualTo(
+                        "Grant application \"twice\" (certificate with common name twice): Use keys with label \"root\" in slot 0");
+
+        changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "twice");
+        create("twice", "slot=0 label=twice");
+
+        assertThat(RegistryWords.of(first.read(), grant)).isNotEqualTo(approved);
+    }
+}

@@ -1,0 +1,75 @@
+package io.craton.hsm.ops.route.key;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class KeyStateResourceTest {
+    private static final Map<String, String> REASON = Map.of("reason", "incident 42");
+
+    private final KeyFixture keys = new KeyFixture();
+    private final String key = keys.generate("ec", "signing");
+
+    @AfterEach
+    void close() {
+        keys.close();
+    }
+
+    @Test
+    void suspendsAPairAndShowsWhoDidItAndWhy() {
+        JsonNode changed = KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, key, REASON));
+
+        JsonNode shown = keys.show(key);
+        assertThat(changed.path("objects").asText().split(",", -1))
+                .containsExactlyInAnyOrderElementsOf(shown.path("objects").findValuesAsText("object"));
+        assertThat(shown.at("/key/state").asText()).isEqualTo("suspended");
+        assertThat(shown.at("/stateRecord/changedBy").asText()).isEqualTo("certificate:anne");
+        assertThat(shown.at("/stateRecord/reason").asText()).isEqualTo("incident 42");
+        assertThat(keys.list(Map.of("state", "suspended")).path("keys")).hasSize(1);
+        assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_CSR, key, Map.of("subject", "CN=a"))))
+                .contains("is suspended");
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_ACTIVATE, key, REASON));
+        KeyFixture.done(keys.call(AdminOperation.KEY_CSR, key, Map.of("subject", "CN=a")));
+    }
+
+    @Test
+    void explainsWhyAChangeIsRefused() {
+        KeyFixture.done(keys.call(AdminOperation.KEY_DEACTIVATE, key, REASON));
+
+        assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_ACTIVATE, key, REASON)))
+                .contains("only if it is pre-active or suspended");
+        assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_SUSPEND, "2000000000", REASON)))
+                .contains("no such key");
+    }
+
+    @Test
+    void requiresAReasonOfOneLine() {
+        String longest = "x".repeat(StateChange.MAX_REASON_BYTES);
+        for (String reason : List.of(" ", "two\nlines", longest + "x")) {
+            assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_SUSPEND, key, Map.of("reason", reason))))
+                    .contains("one line");
+        }
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, key, Map.of("reason", longest)));
+    }
+
+    @Test
+    void remembersThatADestroyedKeyWasCompromised() {
+        KeyFixture.done(keys.call(AdminOperation.KEY_COMPROMISE, key, REASON));
+        KeyFixture.done(keys.call(AdminOperation.OBJECT_DESTROY, key, Map.of()));
+
+        JsonNode state = KeyFixture.done(keys.call(AdminOperation.KEY_SHOW_STATE, key, Map.of()));
+
+        assertThat(state.path("state").asText()).isEqualTo("destroyed");
+        assertThat(state.path("changedTo").asText()).isEqualTo("compromised");
+        assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_ACTIVATE, key, REASON)))
+                .contains("destroyed");
+    }
+}

@@ -1,0 +1,482 @@
+package io.craton.hsm.ops.route.key;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.actors.edge.object.RotationService;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.VersionLabels;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
+import io.craton.hsm.core.rotation.RotationRefusal;
+import io.craton.hsm.core.token.RotationCommand;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.monitor.RotationScheduler;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RotationTest {
+    private static final SlotId SLOT = new SlotId(0);
+
+    private final KeyFixture keys = new KeyFixture();
+    private final RotationService service = keys.token().rotation();
+    private final MemoryTrail trail = new MemoryTrail();
+    private final RotationScheduler scheduler =
+            new RotationScheduler(() -> Optional.of(service), trail.operators(), true, Runnable::run, 0);
+    private long rounds;
+
+    @AfterEach
+    void close() {
+        keys.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ec", "ed25519", "rsa", "aes", "generic-secret"})
+    void givesTheLabelToASuccessorOfTheSameKind(String type) {
+        String first = keys.generate(type, "key");
+        List<ObjectHandle> before = find("key");
+        assertThat(find("key")).as("a cached search").isEqualTo(before);
+
+        String second = rotate(first, Map.of());
+
+        assertThat(find("key")).hasSameSizeAs(before).contains(handle(second)).doesNotContainAnyElementsOf(before);
+        assertThat(find("key.v1")).isEqualTo(before);
+        JsonNode old = keys.show(first).path("key");
+        JsonNode current = keys.show(second).path("key");
+        for (String field : List.of("kind", "algorithm", "usages", "createdBy")) {
+            assertThat(current.path(field)).as(field).isEqualTo(old.path(field));
+        }
+        assertThat(current.path("id")).isNotEqualTo(old.path("id"));
+        assertThat(attributes(second).number(AttributeType.VENDOR_KEY_VERSION)).contains(2L);
+        assertThat(column(first, "stage")).containsExactly("previous", "current");
+    }
+
+    @Test
+    void deactivatesThePreviousVersionAfterTheOverlapWithoutALogin() {
+        String first = keys.generate("generic-secret", "mac");
+        byte[] mac = value(mac(first));
+        String second = rotate(first, Map.of("overlap", "2d"));
+        assertThat(mac(first).isDone()).isTrue();
+        assertThat(value(mac(second))).isNotEqualTo(mac);
+
+        keys.logOut();
+        keys.token().clockOffset(Duration.ofDays(3));
+        assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_INVENTORY, "", Map.of()))
+                        .findValuesAsText("state"))
+                .containsExactly("deactivated", "unknown");
+
+        keys.logIn();
+        assertThat(mac(first)).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(first), Input.of(new byte[8]), mac))
+                        .isDone())
+                .isTrue();
+        assertThat(mac(second).isDone()).isTrue();
+    }
+
+    @Test
+    void rotatesAVersionOnlyOnceWhenRequestsRace() {
+        String key = keys.generate("ec", "tls");
+
+        List<Boolean> accepted = IntStream.range(0, 4)
+                .boxed()
+                .gather(Gatherers.mapConcurrent(
+                        4,
+                        _ -> service.rotate(
+                                        SLOT,
+                                        handle(key),
+                                        0,
+                                        RotationCommand.Staging.IF_NEEDED,
+                                        new KeyUser("anne", true),
+                                        deadline())
+                                instanceof RotationService.Reply.Done))
+                .toList();
+
+        assertThat(accepted).containsOnlyOnce(true);
+        assertThat(column(key, "state")).containsExactly("deactivated", "active");
+        assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("not the current version");
+    }
+
+    @Test
+    void stagesTheSuccessorOfAKeyWithACertificateUntilItHasOneToo() {
+        String first = keys.generate("ec", "www");
+        ObjectHandle oldCertificate = certify(first, "www-cert");
+        List<ObjectHandle> before = find("www");
+
+        String second = rotate(first, Map.of());
+
+        assertThat(find("www")).isEqualTo(before);
+        assertThat(column(first, "label")).containsExactly("www", "www.v2");
+        assertThat(refusal(AdminOperation.KEY_ROTATE, first, Map.of())).contains("is staged");
+        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()))
+                .contains("no certificate");
+
+        ObjectHandle newCertificate = certify(second, "www.v2");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()));
+
+        assertThat(column(first, "label")).containsExactly("www.v1", "www");
+        assertThat(find("www-cert")).containsExactly(newCertificate);
+        assertThat(find("www-cert.v1")).containsExactly(oldCertificate);
+    }
+
+    @Test
+    void continuesAfterAStagedOrTheCurrentVersionIsDestroyed() {
+        String first = keys.generate("aes", "data");
+        destroy(rotate(first, Map.of("stage", "true")));
+        String second = rotate(first, Map.of("stage", "true"));
+        destroy(first);
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, second, Map.of()));
+        rotate(second, Map.of());
+
+        assertThat(column(second, "label")).containsExactly("data.v2", "data");
+    }
+
+    @Test
+    void refusesWhatItCannotRotateSafely() {
+        String key = keys.generate("ec", "tls");
+        keys.generate("ec", "tls.v1");
+
+        assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("Another object has the label");
+        assertThat(refusal(
+                        AdminOperation.KEY_ROTATE,
+                        keys.show(key).at("/objects/1/object").asText(),
+                        Map.of()))
+                .contains("Only private and secret keys");
+        assertThat(refusal(AdminOperation.KEY_ROTATE, keys.generate("aes", ""), Map.of()))
+                .contains("needs a label");
+        assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of("overlap", "3661d")))
+                .contains("from 0s to 3660d");
+        assertThat(refusal(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "59m")))
+                .contains("from 1h");
+        assertThat(column(key, "label")).containsExactly("tls");
+    }
+
+    @Test
+    void movesTheValidityPeriodAndDoesNotRotateAKeyBeforeItsStart() {
+        String active = generate(
+                "active",
+                Attributes.builder()
+                        .put(AttributeType.START_DATE, text("20200101"))
+                        .put(AttributeType.END_DATE, text("20200131")));
+        String future = generate("future", Attributes.builder().put(AttributeType.START_DATE, text("29990101")));
+
+        Attributes successor = attributes(rotate(active, Map.of()));
+
+        assertThat(KeyDates.date(successor, AttributeType.START_DATE).map(start -> start.plusDays(30)))
+                .isEqualTo(KeyDates.date(successor, AttributeType.END_DATE));
+        assertThat(column(active, "state")).containsExactly("deactivated", "active");
+        assertThat(refusal(AdminOperation.KEY_ROTATE, future, Map.of())).contains("pre-active");
+    }
+
+    @Test
+    void rotatesOnScheduleOnceSomebodyIsLoggedInAndAlertsUntilThen() {
+        String key = keys.generate("aes", "data");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "overlap", "1d")));
+        poll();
+        assertThat(service.rotateIfDue(SLOT, handle(key), deadline()))
+                .isEqualTo(new RotationService.Reply.Refused<>(RotationRefusal.NOT_DUE));
+
+        keys.logOut();
+        keys.token().clockOffset(Duration.ofDays(100));
+        poll();
+        assertThat(scheduler.findings())
+                .singleElement()
+                .asString()
+                .contains("demo", "Key " + key, "No application is logged in");
+
+        keys.logIn();
+        poll();
+        poll();
+        assertThat(scheduler.findings()).isEmpty();
+        assertThat(column(key, "state")).containsExactly("active", "active");
+        assertThat(trail.awaited).singleElement().asString().contains("NODE", "RotateKey", "data");
+
+        keys.token().clockOffset(Duration.ofDays(131));
+        poll();
+        assertThat(column(key, "state")).containsExactly("deactivated", "active", "active");
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_REMOVE, key, Map.of()));
+        keys.token().clockOffset(Duration.ofDays(200));
+        poll();
+        assertThat(column(key, "state")).hasSize(3);
+    }
+
+    @Test
+    void doesNotRotateWithoutAnAuditRecord() {
+        String key = keys.generate("aes", "data");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "first", "0")));
+        trail.writable = false;
+
+        poll();
+
+        assertThat(column(key, "stage")).containsExactly("current");
+        assertThat(scheduler.findings()).hasSize(1);
+    }
+
+    @Test
+    void asksNoTokenWhileNothingChangesOrIsDue() {
+        AtomicInteger started = new AtomicInteger();
+        RotationScheduler idle = new RotationScheduler(
+                () -> Optional.of(service),
+                trail.operators(),
+                true,
+                round -> {
+                    started.incrementAndGet();
+                    round.run();
+                },
+                0);
+        // A token that answers too late is asked again.
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            int before = started.get();
+            idle.poll(1, true, TimeUnit.DAYS.toNanos(++rounds));
+            return started.get() == before;
+        });
+        int settled = started.get();
+
+        idle.poll(1, true, TimeUnit.DAYS.toNanos(++rounds));
+        assertThat(started).hasValue(settled);
+        idle.poll(2, true, TimeUnit.DAYS.toNanos(++rounds));
+        assertThat(started).hasValue(settled + 1);
+    }
+
+    @Test
+    void givesTheSuccessorTheSameLimits() {
+        String first = generate("limited", Attributes.builder().put(AttributeType.VENDOR_USAGE_LIMITS, text("sign=1")));
+        assertThat(mac(first).isDone()).isTrue();
+
+        String second = rotate(first, Map.of());
+
+        assertThat(mac(second).isDone()).isTrue();
+        assertThat(List.of(mac(first), mac(second))).containsOnly(Outcome.refused(Fault.KEY_EXHAUSTED));
+    }
+
+    @Test
+    void givesTheSuccessorOfAStatefulKeyItsOwnOneTimeKeys() {
+        keys.allowStatefulSigning();
+        Attributes common = Attributes.builder()
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.LABEL, text("firmware"))
+                .build();
+        Attributes scheme = common.toBuilder()
+                .putAll(StatefulScheme.named(KeyType.HSS, "H5/W4").orElseThrow().attributes())
+                .build();
+        ObjectHandle first = value(keys.ask(session -> new HsmRequest.GenerateKeyPair(
+                        session, Mechanism.HSS_KEY_PAIR_GEN, Template.of(common), Template.of(scheme))))
+                .privateKey();
+
+        ObjectHandle second = handle(rotate(KeyEntry.handle(first), Map.of()));
+
+        assertThat(KeyLimits.of(attributes(KeyEntry.handle(second))).oneTimeKeys())
+                .isEqualTo(32);
+        OperationSpec use = new OperationSpec(Mechanism.HSS, MechanismParameters.None.NONE, second);
+        assertThat(keys.ask(session -> new HsmRequest.Sign(session, use, Input.of(new byte[8])))
+                        .isDone())
+                .isTrue();
+    }
+
+    @Test
+    void doesNotLetARotationUndoASuspensionButReplacesACompromisedKey() {
+        String key = keys.generate("aes", "data");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "first", "0")));
+        changeState(AdminOperation.KEY_SUSPEND, key);
+        assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("suspended");
+
+        changeState(AdminOperation.KEY_COMPROMISE, key);
+        poll();
+        assertThat(column(key, "state")).containsExactly("compromised");
+        rotate(key, Map.of());
+
+        assertThat(column(key, "state")).containsExactly("compromised", "active");
+    }
+
+    @Test
+    void givesNoSuccessorALabelThatGrantsTakeForAVersionOfAnotherKey() {
+        String key = keys.generate("aes", "api.v2");
+        String staged = keys.generate("aes", "web");
+        rotate(staged, Map.of("stage", "true"));
+        set(staged, AttributeType.LABEL, "www.v2");
+
+        assertThat(VersionLabels.nameOf(attributes(rotate(key, Map.of())))).isEqualTo(text("api.v2"));
+        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, staged, Map.of("force", "true")))
+                .contains("ends like");
+    }
+
+    @Test
+    void deactivatesTheOriginalOfARotatedCopy() {
+        String original = keys.generate("generic-secret", "original");
+        Attributes label =
+                Attributes.builder().put(AttributeType.LABEL, text("copy")).build();
+        ObjectHandle copy =
+                value(keys.ask(session -> new HsmRequest.CopyObject(session, handle(original), Template.of(label))));
+
+        rotate(KeyEntry.handle(copy), Map.of("overlap", "0"));
+
+        assertThat(mac(original)).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+    }
+
+    @Test
+    void keepsALimitThatWasSetWhileTheSuccessorWasStaged() {
+        String first = keys.generate("generic-secret", "mac");
+        String second = rotate(first, Map.of("stage", "true"));
+        set(first, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
+
+        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()))
+                .contains("usage limits");
+
+        set(second, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()));
+    }
+
+    @Test
+    void needsTheUserPinEvenForAKeyThatIsNotPrivate() {
+        String key = generate("open", Attributes.builder().put(AttributeType.PRIVATE, false));
+        keys.logOut();
+        String session = KeyFixture.done(keys.api.ask(
+                        keys.caller, AdminOperation.TOKEN_SESSION_OPEN, Map.of("slot", "0"), Map.of(), json("{}")))
+                .path("tokenSession")
+                .asText();
+
+        KeyFixture.refusal(keys.api.ask(
+                keys.caller,
+                AdminOperation.KEY_ROTATE,
+                Map.of(AdminOperation.TOKEN_SESSION, session, "key", key),
+                Map.of(),
+                json("{}")));
+
+        assertThat(column(key, "stage")).containsExactly("current");
+    }
+
+    private void set(String key, AttributeType type, String value) {
+        Attributes change = Attributes.builder().put(type, text(value)).build();
+        value(keys.ask(session -> new HsmRequest.SetAttributes(session, handle(key), Template.of(change))));
+    }
+
+    private void changeState(AdminOperation operation, String key) {
+        KeyFixture.done(keys.api.ask(
+                keys.caller, operation, Map.of("slot", "0", "key", key), Map.of(), json("{\"reason\":\"test\"}")));
+    }
+
+    private static byte[] json(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void poll() {
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            rounds++;
+            scheduler.poll(rounds, true, TimeUnit.HOURS.toNanos(rounds));
+            return scheduler.isComplete();
+        });
+    }
+
+    private String rotate(String key, Map<String, String> fields) {
+        return KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, key, fields))
+                .path("newest")
+                .asText();
+    }
+
+    private String refusal(AdminOperation operation, String key, Map<String, String> fields) {
+        return KeyFixture.refusal(keys.call(operation, key, fields));
+    }
+
+    private void destroy(String key) {
+        KeyFixture.done(keys.call(AdminOperation.OBJECT_DESTROY, key, Map.of()));
+    }
+
+    private List<String> column(String key, String field) {
+        return KeyFixture.done(keys.call(AdminOperation.KEY_VERSIONS, key, Map.of()))
+                .path("versions")
+                .findValuesAsText(field);
+    }
+
+    private List<ObjectHandle> find(String label) {
+        Attributes wanted =
+                Attributes.builder().put(AttributeType.LABEL, text(label)).build();
+        return value(keys.ask(
+                        session -> new HsmRequest.FindObjects(session, Template.of(wanted), FoundObjects.START, 10)))
+                .handles();
+    }
+
+    private Attributes attributes(String key) {
+        return value(keys.ask(session -> new HsmRequest.GetPublicAttributes(session, handle(key))));
+    }
+
+    private String generate(String label, Attributes.Builder more) {
+        Attributes key = more.put(AttributeType.TOKEN, true)
+                .put(AttributeType.LABEL, text(label))
+                .put(AttributeType.VALUE_LEN, 32)
+                .build();
+        return KeyEntry.handle(value(keys.ask(
+                session -> new HsmRequest.GenerateKey(session, Mechanism.GENERIC_SECRET_KEY_GEN, Template.of(key)))));
+    }
+
+    private ObjectHandle certify(String key, String label) {
+        Attributes certificate = Attributes.builder()
+                .put(ObjectClass.CERTIFICATE)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.CERTIFICATE_TYPE, 0)
+                .put(AttributeType.LABEL, text(label))
+                .put(AttributeType.ID, attributes(key).bytes(AttributeType.ID).orElseThrow())
+                .put(AttributeType.SUBJECT, Octets.ofHex("3000"))
+                .put(AttributeType.VALUE, Octets.ofHex("3000"))
+                .build();
+        return value(keys.ask(session -> new HsmRequest.CreateObject(session, Template.of(certificate))));
+    }
+
+    private Outcome<byte[]> mac(String key) {
+        return keys.ask(session -> new HsmRequest.Sign(session, hmac(key), Input.of(new byte[8])));
+    }
+
+    private static OperationSpec hmac(String key) {
+        return new OperationSpec(Mechanism.SHA256_HMAC, MechanismParameters.None.NONE, handle(key));
+    }
+
+    private static <T> T value(Outcome<T> outcome) {
+        if (outcome instanceof Outcome.Done<T>(T value)) {
+            return value;
+        }
+        throw new AssertionError(outcome);
+    }
+
+    private static ObjectHandle handle(String key) {
+        return new ObjectHandle(Long.parseLong(key));
+    }
+
+    private static Octets text(String text) {
+        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static long deadline() {
+        return System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    }
+}

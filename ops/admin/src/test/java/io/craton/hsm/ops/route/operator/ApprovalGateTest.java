@@ -1,0 +1,261 @@
+package io.craton.hsm.ops.route.operator;
+
+import static io.craton.hsm.ops.route.Fixture.assertRefused;
+import static io.craton.hsm.ops.route.Fixture.reason;
+import static io.craton.hsm.ops.route.Fixture.value;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.approval.ApprovalLimits;
+import io.craton.hsm.auth.approval.InMemoryApprovalState;
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ApprovalEntry;
+import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Done;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.TokenSession;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Initialising a token and destroying an object, each of which requires two approvals. */
+class ApprovalGateTest {
+    private static final Operator ANNE = operator("anne", Role.SECURITY_OFFICER, Role.CRYPTO_OFFICER);
+    private static final Operator BOB = operator("bob", Role.SECURITY_OFFICER, Role.CRYPTO_OFFICER, Role.APPROVER);
+    private static final Operator CAROL = operator("carol", Role.SECURITY_OFFICER, Role.CRYPTO_OFFICER, Role.APPROVER);
+    private static final Operator DAN = operator("dan", Role.APPROVER);
+
+    record Init(String label, Pin soPin) {}
+
+    private final Fixture fixture = new Fixture();
+    private final ApprovalService service =
+            new ApprovalService(new InMemoryApprovalState(), new MemoryTrail().operators(), Clock.systemUTC());
+
+    private final ApprovalGate gate = new ApprovalGate(
+            Map.of(AdminOperation.TOKEN_INIT, 2, AdminOperation.OBJECT_DESTROY, 2), fixture, fixture.sessions);
+    private final List<String> done = new ArrayList<>();
+    private RouteResult<Done> next = RouteResult.of(Done.DONE);
+    private int keys = 41;
+
+    private final Route<Init, Done> init =
+            gate.before(new Route<>(AdminOperation.TOKEN_INIT, Init.class, Done.class, call -> {
+                        done.add(call.parameter("slot") + call.request().label());
+                        call.request().soPin().close();
+                        return next;
+                    })
+                    .describedAs(call -> "Initialise " + call.request().label() + ": destroys " + keys + " keys"));
+
+    private final Route<Nothing, Done> destroy =
+            gate.before(new Route<>(AdminOperation.OBJECT_DESTROY, Nothing.class, Done.class, call -> {
+                done.add(call.parameter("token-session"));
+                return next;
+            }));
+
+    @BeforeEach
+    void open() {
+        fixture.approvals = Optional.of(service);
+    }
+
+    @AfterEach
+    void close() {
+        service.close();
+        fixture.close();
+    }
+
+    private static Operator operator(String name, Role... roles) {
+        return new Operator(new OperatorId("certificate", name), Set.of(roles), SecondFactorUse.NOT_REQUIRED);
+    }
+
+    private static <Q extends Record, R> RouteResult<R> call(
+            Route<Q, R> route, Operator operator, Q request, Map<String, String> parameters) {
+        return route.handler()
+                .handle(new ApiCall<>(
+                        "0123", "192.0.2.1", List.of(), Optional.of(operator), parameters, request, Long.MAX_VALUE));
+    }
+
+    private RouteResult<Done> init(Operator operator, String label, String pin) {
+        return call(init, operator, new Init(label, new Pin(pin.toCharArray())), Map.of("slot", "1"));
+    }
+
+    private static String pending(RouteResult<?> answer) {
+        assertThat(answer).isInstanceOf(RouteResult.Pending.class);
+        return ((RouteResult.Pending<?>) answer).approval().approval();
+    }
+
+    private RouteResult<?> about(Operator operator, String method, String path, String id) {
+        Route<?, ?> route = new ApprovalResource(fixture)
+                .routes().stream()
+                        .filter(each -> each.method().name().equals(method)
+                                && each.path().equals("/api/v1/approvals/{approval}" + path))
+                        .findFirst()
+                        .orElseThrow();
+        return nothing(route, operator, id);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <R> RouteResult<R> nothing(Route<?, R> route, Operator operator, String id) {
+        return call((Route<Nothing, R>) route, operator, new Nothing(), Map.of("approval", id));
+    }
+
+    private ApprovalEntry approve(Operator operator, String id) {
+        return value(about(operator, "POST", "/approve", id), ApprovalEntry.class);
+    }
+
+    @Test
+    void executesOnceForTheRequesterAfterTwoApprovals() {
+        String id = pending(init(ANNE, "x", "1234"));
+        assertThat(approve(BOB, id).words()).isEqualTo("Waiting for 1 more approval.");
+        assertThat(pending(init(ANNE, "x", "1234"))).isEqualTo(id);
+        assertThat(approve(CAROL, id).words()).startsWith("Approved, but not executed");
+        assertThat(done).isEmpty();
+
+        assertThat(pending(init(BOB, "x", "1234"))).isNotEqualTo(id);
+        assertThat(value(init(ANNE, "x", "1234"), Done.class)).isEqualTo(Done.DONE);
+        assertThat(pending(init(ANNE, "x", "1234"))).isNotEqualTo(id);
+        assertThat(done).containsExactly("1x");
+    }
+
+    @Test
+    void reportsWhyTheStateOfApprovalsIsUnavailable() {
+        RouteResult<Done> answer = OptionalServices.ofApprovals(fixture, _ -> {
+            throw new OperatorStateUnavailableException("the journal rejected the change", new IllegalStateException());
+        });
+
+        assertRefused(answer, 503, null);
+        assertThat(reason(answer)).isEqualTo("Approvals are unavailable: the journal rejected the change.");
+    }
+
+    @Test
+    void aChangedRequestOrSecretNeedsANewApproval() {
+        String id = pending(init(ANNE, "x", "1234"));
+        approve(BOB, id);
+        approve(CAROL, id);
+
+        assertThat(pending(init(ANNE, "y", "1234"))).isNotEqualTo(id);
+        assertThat(pending(init(ANNE, "x", "1235"))).isNotEqualTo(id);
+        assertThat(done).isEmpty();
+    }
+
+    @Test
+    void showsApproversAllButTheSecretsAndHidesNoCharacter() {
+        String id = pending(init(ANNE, "a\u202eb\" 1", "geheim"));
+
+        ApprovalEntry entry = value(about(BOB, "GET", "", id), ApprovalEntry.class);
+
+        assertThat(entry.request())
+                .isEqualTo("POST /api/v1/slots/1/token {\"label\":\"a\\u202eb\\\" 1\",\"soPin\":\"(secret)\"}");
+        assertThat(entry.description()).isEqualTo("Initialise a\\u202eb\" 1: destroys 41 keys");
+        assertThat(entry.toString()).doesNotContain("geheim");
+    }
+
+    @Test
+    void anApprovalDoesNotCoverMoreThanItsApproversWereTold() {
+        String id = pending(init(ANNE, "x", "1234"));
+        approve(BOB, id);
+        approve(CAROL, id);
+        keys++;
+
+        RouteResult<Done> again = init(ANNE, "x", "1234");
+
+        assertThat(pending(again)).isNotEqualTo(id);
+        assertThat(((RouteResult.Pending<Done>) again).approval().words())
+                .contains("destroys 42 keys", id + ": Outdated");
+        assertThat(done).isEmpty();
+    }
+
+    @Test
+    void acceptsVotesOnlyFromOthersWhoCouldMakeTheChange() {
+        Operator self = operator("anne", Role.SECURITY_OFFICER, Role.APPROVER);
+        String id = pending(init(ANNE, "x", "1234"));
+
+        assertRefused(about(self, "POST", "/approve", id), 403, null);
+        assertRefused(about(DAN, "POST", "/approve", id), 404, null);
+        assertRefused(about(DAN, "GET", "", id), 404, null);
+        assertRefused(about(BOB, "POST", "/approve", "00"), 404, null);
+    }
+
+    @Test
+    void aDenialEndsARequestAndIsReportedOnTheNextAttempt() {
+        String id = pending(init(ANNE, "x", "1234"));
+        assertThat(value(about(BOB, "POST", "/deny", id), ApprovalEntry.class).words())
+                .startsWith("Denied by certificate:bob");
+        assertRefused(about(CAROL, "POST", "/approve", id), 409, null);
+
+        RouteResult<Done> again = init(ANNE, "x", "1234");
+        assertThat(((RouteResult.Pending<Done>) again).approval().words()).contains(id + ": Denied by certificate:bob");
+    }
+
+    @Test
+    void anApprovalSurvivesARefusalButNotAnUnknownOutcome() {
+        String id = pending(init(ANNE, "x", "1234"));
+        approve(BOB, id);
+        approve(CAROL, id);
+        next = RouteResult.refused(ProblemKind.CONFLICT, "Sessions are open.");
+        assertThat(reason(((RouteResult.Approved<Done>) init(ANNE, "x", "1234")).answer()))
+                .isEqualTo("Sessions are open.");
+        next = RouteResult.refused(ProblemKind.UNAVAILABLE, "No answer.");
+        assertThat(reason(((RouteResult.Approved<Done>) init(ANNE, "x", "1234")).answer()))
+                .isEqualTo("No answer.");
+
+        assertThat(pending(init(ANNE, "x", "1234"))).isNotEqualTo(id);
+        assertThat(done).hasSize(2);
+        assertThat(value(about(BOB, "GET", "", id), ApprovalEntry.class).words())
+                .contains("may have been executed");
+    }
+
+    @Test
+    void recognisesARequestRepeatedThroughAnotherTokenSession() {
+        Map<String, String> first = Map.of("token-session", session(1), "object", "42");
+        Map<String, String> second = Map.of("token-session", session(1), "object", "42");
+        Map<String, String> otherSlot = Map.of("token-session", session(0), "object", "42");
+        String id = pending(call(destroy, ANNE, new Nothing(), first));
+        approve(BOB, id);
+        approve(CAROL, id);
+
+        assertThat(pending(call(destroy, ANNE, new Nothing(), otherSlot))).isNotEqualTo(id);
+        assertThat(value(call(destroy, ANNE, new Nothing(), second), Done.class))
+                .isEqualTo(Done.DONE);
+        assertRefused(call(destroy, BOB, new Nothing(), second), 404, null);
+    }
+
+    private String session(int slot) {
+        TokenSession session = new TokenSession(
+                fixture.sessions.newId(),
+                ANNE.id(),
+                new OperatorApplication(fixture.hsm, ANNE.id()),
+                SessionHandle.of(new SlotId(slot), 1),
+                Optional.empty(),
+                System.nanoTime());
+        assertThat(fixture.sessions.add(session)).isTrue();
+        return session.id();
+    }
+
+    @Test
+    void refusesUnreadableAndUnstorableRequests() {
+        assertRefused(init(ANNE, "x".repeat(ApprovalLimits.MAX_TEXT_CHARS), "1234"), 413, null);
+        fixture.approvals = Optional.empty();
+        assertRefused(init(ANNE, "x", "1234"), 503, null);
+        assertThat(done).isEmpty();
+    }
+}

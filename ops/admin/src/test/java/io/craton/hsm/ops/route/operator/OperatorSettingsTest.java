@@ -1,0 +1,485 @@
+package io.craton.hsm.ops.route.operator;
+
+import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_LIST;
+import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_LIST;
+import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
+import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_ALLOW_ENROLMENT;
+import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_LIST;
+import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_REMOVE;
+import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_SET;
+import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_TEST_SETTINGS;
+import static io.craton.hsm.core.admin.AdminOperation.ROLE_GRANT;
+import static io.craton.hsm.core.admin.AdminOperation.ROLE_REVOKE;
+import static io.craton.hsm.core.admin.AdminOperation.SIGN_IN_POLICY_SET;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.auth.Membership;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.state.BreakGlass;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.ops.config.NodeFiles;
+import io.craton.hsm.ops.http.RouteCaller.Caller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.operators.MemorySettings;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.FakeNode;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.SettingsNode;
+import io.craton.hsm.ops.route.application.RegistryResource;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Roles, providers, the sign-in policy and approval rules through the API. */
+@Tag("full")
+class OperatorSettingsTest {
+    private static final String SECRET = "a-secret-of-the-provider";
+    private static final String OFFICERS = "{group = \"ou=officers\", roles = [security-officer]}";
+    private static final String APPROVERS =
+            "{group = \"ou=approvers\", roles = [approver, security-officer, operator]}";
+    private static final Caller BREAK_GLASS =
+            new Caller(new Operator(BreakGlass.ID, BreakGlass.ROLES, Operator.SecondFactorUse.EXEMPT), "192.0.2.2");
+
+    @TempDir
+    Path directory;
+
+    private final MemorySettings store = new MemorySettings();
+    private TestAuthority authority;
+    private NodeFiles files;
+    private SettingsNode node;
+
+    @BeforeEach
+    void start() throws Exception {
+        authority = TestAuthority.create(directory, "operators");
+        files = new NodeFiles(directory)
+                .with("admin.port", "7100")
+                .with("admin.operators.authorities", "\"" + authority.certificate() + "\"")
+                .with("admin.operators.revocation-lists", "none")
+                .with("admin.operators.roles", "[" + OFFICERS + "," + APPROVERS + "]");
+        node = new SettingsNode(files, authority, store);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private void restart() throws Exception {
+        node.close();
+        node = new SettingsNode(files, authority, store);
+    }
+
+    private Caller olga() {
+        return node.holder("olga", "officers", "staff");
+    }
+
+    private Caller anne() {
+        return node.holder("anne", "approvers", "audit");
+    }
+
+    private Caller bob() {
+        return node.holder("bob", "approvers");
+    }
+
+    private static void done(Reply reply) {
+        assertThat(reply).isInstanceOf(Reply.Answered.class);
+    }
+
+    private static void refused(Reply reply, int status, String words) {
+        assertThat(reply).isInstanceOfSatisfying(Reply.Refused.class, it -> {
+            assertThat(it.status()).as(it.detail()).isEqualTo(status);
+            assertThat(it.detail()).contains(words);
+        });
+    }
+
+    private static String roles(String field, String assignee, String role) {
+        return "{'provider':'certificate','%s':'%s','roles':['%s']}".formatted(field, assignee, role);
+    }
+
+    private void require(String operation, int approvers) {
+        done(node.post(olga(), APPROVAL_RULE_SET, Map.of("operation", operation, "approvers", approvers)));
+    }
+
+    private Map<String, Object> directory() throws IOException {
+        return new HashMap<>(Map.of(
+                "provider",
+                "corp",
+                "kind",
+                "ldap",
+                "servers",
+                "127.0.0.1:1,[::1]:1",
+                "accountDn",
+                "cn=hsm,dc=example",
+                "peopleBase",
+                "dc=example",
+                "groupsBase",
+                "dc=example",
+                "authorities",
+                Files.readString(authority.certificate()),
+                "secret",
+                SECRET));
+    }
+
+    @Test
+    void grantsAndRevokesRolesOfGroupsAndOperators() {
+        done(node.post(olga(), ROLE_GRANT, roles("group", "ou=guests", "viewer")));
+        done(node.post(olga(), ROLE_GRANT, roles("name", "vera", "auditor")));
+        assertThat(node.holder("vera", "guests").operator().roles()).containsOnly(Role.VIEWER, Role.AUDITOR);
+        refused(node.post(olga(), ROLE_REVOKE, roles("name", "vera", "viewer")), 404, "through a group");
+        done(node.post(olga(), ROLE_REVOKE, roles("group", "ou=guests", "viewer")));
+        assertThat(node.holder("vera").operator().roles()).containsOnly(Role.AUDITOR);
+        assertThat(node.trail.entries.toString()).contains("role.grant", "ou=guests", "role.revoke");
+    }
+
+    @Test
+    void refusesInvalidAssignments() {
+        refused(node.post(olga(), ROLE_GRANT, roles("name", "vera", "king")), 400, "unknown role");
+        refused(node.post(olga(), ROLE_GRANT, roles("group", "guests", "viewer")), 400, "ou=NAME");
+        refused(node.post(olga(), ROLE_GRANT, "{'provider':'certificate','name':'x','roles':[null]}"), 400, "roles");
+        refused(node.post(olga(), ROLE_GRANT, "{'provider':'certificate','name':'x','roles':[]}"), 400, "roles");
+        refused(
+                node.post(olga(), ROLE_GRANT, "{'provider':'local','name':'break-glass','roles':['crypto-officer']}"),
+                404,
+                "fixed");
+    }
+
+    @Test
+    void noOneGrantsRolesToThemselves() {
+        for (String own :
+                List.of(roles("name", "OLGA", "crypto-officer"), roles("group", "ou=staff", "crypto-officer"))) {
+            refused(node.post(olga(), ROLE_GRANT, own), 403, "another security officer");
+        }
+    }
+
+    @Test
+    void noOneApprovesAChangeToTheirOwnRoles() {
+        require("role.grant", 1);
+        for (String own : List.of(roles("name", "Anne", "auditor"), roles("group", "ou=audit", "crypto-officer"))) {
+            refused(node.post(olga(), ROLE_GRANT, own), 202, "");
+            refused(node.approve(anne()), 403, "your own access");
+            done(node.approve(bob()));
+        }
+        assertThat(anne().operator().roles()).contains(Role.CRYPTO_OFFICER);
+    }
+
+    @Test
+    void noOneApprovesAChangeToTheirOwnProvider() throws IOException {
+        done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
+        done(node.post(
+                BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','name':'carl','roles':['approver','security-officer']}"));
+        require("provider.remove", 1);
+        refused(node.post(olga(), PROVIDER_REMOVE, "{'provider':'corp'}"), 202, "");
+        Operator carl = new Operator(
+                new OperatorId("corp", "carl"),
+                Set.of(Role.APPROVER, Role.SECURITY_OFFICER),
+                Operator.SecondFactorUse.SHOWN,
+                new Membership(node.settings.current().revision(), Set.of(), true));
+        refused(node.approve(new Caller(carl, "192.0.2.3")), 403, "your own access");
+        done(node.approve(anne()));
+        assertThat(node.signIn.providers()).containsExactly("local");
+    }
+
+    @Test
+    void aRuleGuardsItselfAndTheCreationOfApprovers() throws IOException {
+        done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
+        done(node.post(BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','group':'cn=a,dc=example','roles':['approver']}"));
+        require("node.drain", 2);
+        refused(node.post(olga(), APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 202, "2 more");
+        done(node.approve(anne()));
+        done(node.approve(bob()));
+        assertThat(node.settings.current().settings().approvals()).isEmpty();
+
+        require("node.drain", 1);
+        refused(node.post(olga(), ROLE_GRANT, roles("name", "puppet", "approver")), 202, "1 more");
+        refused(node.post(olga(), PROVIDER_SET, directory()), 202, "1 more");
+        done(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")));
+    }
+
+    @Test
+    void aRuleGuardsTheCreationOfASecondIdentityAtANewProvider() throws IOException {
+        require("token.destroy", 1);
+
+        refused(node.post(anne(), PROVIDER_SET, directory()), 202, "1 more");
+    }
+
+    @Test
+    void noOfficerCreatesAnApproverAloneEvenWithoutRules() throws IOException {
+        String bob = "{'provider':'certificate','name':'bob'}";
+
+        refused(node.post(olga(), PROVIDER_SET, directory()), 202, "1 more");
+        refused(node.post(olga(), ROLE_GRANT, roles("name", "puppet", "approver")), 202, "1 more");
+        refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "security-officer")), 202, "1 more");
+        refused(node.post(olga(), AdminOperation.OPERATOR_RESET_SECOND_FACTOR, bob), 202, "1 more");
+        refused(node.post(olga(), OPERATOR_ALLOW_ENROLMENT, bob), 202, "1 more");
+        refused(node.post(olga(), SIGN_IN_POLICY_SET, "{'secondFactorRoles':['auditor']}"), 202, "1 more");
+        done(node.post(olga(), SIGN_IN_POLICY_SET, "{'idleMinutes':20}"));
+    }
+
+    @Test
+    void onlyTheRequesterSeesANewBreakGlassPasswordAndOnlyAfterAnApproval() {
+        refused(node.post(olga(), AdminOperation.BREAK_GLASS_ROTATE, "{}"), 202, "1 more");
+        done(node.approve(anne()));
+        assertThat(node.signIn.check("local").orElseThrow().works()).isFalse();
+
+        String password = node.post(olga(), AdminOperation.BREAK_GLASS_ROTATE, "{}")
+                .answer()
+                .orElseThrow()
+                .path("password")
+                .asText();
+
+        assertThat(password).hasSize(39);
+        assertThat(node.signIn.check("local").orElseThrow().works()).isTrue();
+        assertThat(node.get(anne(), APPROVAL_LIST) + " " + node.trail.entries)
+                .contains("break-glass.rotate")
+                .doesNotContain(password);
+        done(node.post(BREAK_GLASS, AdminOperation.BREAK_GLASS_ROTATE, "{}"));
+        done(node.post(olga(), AdminOperation.BREAK_GLASS_DISABLE, "{}"));
+        assertThat(node.signIn.check("local").orElseThrow().words()).contains("disabled");
+    }
+
+    @Test
+    void aRuleGuardsTheRolesThatCouldRequestItsChange() {
+        require("node.drain", 1);
+
+        refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "operator")), 202, "1 more");
+        done(node.post(anne(), ROLE_GRANT, roles("name", "carl", "crypto-officer")));
+    }
+
+    @Test
+    void aChangeThatWasAdmittedBeforeARuleDoesNotRemoveIt() {
+        Caller olga = olga();
+        store.beforeCommit = () -> require("node.drain", 1);
+
+        refused(node.post(olga, APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 409, "came first");
+        assertThat(node.settings.current().settings().approvers(AdminOperation.NODE_DRAIN))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aRuleCoversOtherOperationsWithTheSameEffect() {
+        Record credential =
+                new RegistryResource.ApplicationChange(null, List.of("cn:mine"), null, null, null, null, null, null);
+        Record limit = new RegistryResource.ApplicationChange(null, null, null, 5, null, null, null, null);
+        assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, credential))
+                .isEqualTo(2);
+        assertThat(needed("application.create", AdminOperation.APPLICATION_SET, credential))
+                .isEqualTo(2);
+        assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, limit))
+                .isZero();
+
+        Record any = new Route.Nothing();
+        assertThat(needed("token.init", AdminOperation.TOKEN_DESTROY, any)).isEqualTo(2);
+        assertThat(needed("token.force-init", AdminOperation.TOKEN_DESTROY, any))
+                .isEqualTo(2);
+        assertThat(needed("token.destroy", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
+        assertThat(needed("token.create", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
+        assertThat(needed("key.generate", AdminOperation.KEY_IMPORT, any)).isEqualTo(2);
+        assertThat(needed("key.import", AdminOperation.MIGRATION_START, any)).isEqualTo(2);
+        assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
+        assertThat(needed("key.suspend", AdminOperation.KEY_LIMIT_SET, any)).isEqualTo(2);
+        assertThat(needed("backup.expire", AdminOperation.CLUSTER_KEY_FINISH, any))
+                .isEqualTo(2);
+        assertThat(List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_DESTROY))
+                .allMatch(operation -> needed("object.destroy", operation, any) == 2);
+        assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any))
+                .isEqualTo(2);
+        assertThat(needed("node.drain", AdminOperation.CLUSTER_KEY_PROTECT, any))
+                .as("if the protection is unknown")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void noRuleForKeysIsAvoidedWithATokenBackup() {
+        Record any = new Route.Nothing();
+        assertThat(List.of(
+                        "key.activate",
+                        "key-limit.set",
+                        "key-limit.remove",
+                        "key.set-rotation",
+                        "key.remove-rotation",
+                        "transfer.trust"))
+                .allMatch(rule -> needed(rule, AdminOperation.TOKEN_RESTORE, any) == 2);
+        assertThat(needed("transfer.trust", AdminOperation.TOKEN_BACKUP, any)).isEqualTo(2);
+    }
+
+    /** The approvals that a request needs if the only rule requires two for {@code ruled}. */
+    private int needed(String ruled, AdminOperation operation, Record request) {
+        AdminOperation rule = AdminOperation.named(ruled).orElseThrow();
+        ApiCall<Record> call =
+                new ApiCall<>("id", "192.0.2.1", List.of(), Optional.of(olga().operator()), Map.of(), request, 0);
+        node.settings.change(now -> now.withApprovers(rule, 2));
+        int needed = SeparationOfDuties.needed(
+                operation, new Proposal(FakeNode.AWAY, CertificateDuties.of(node.settings), call));
+        node.settings.change(now -> now.withApprovers(rule, 0));
+        return needed;
+    }
+
+    @Test
+    void aRequestIsNotExecutedUnderARuleThatHasBecomeStricter() {
+        require("role.grant", 1);
+        refused(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")), 202, "");
+        done(node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'role.grant','approvers':2}"));
+        assertThat(node.approve(anne()).toString()).contains("now needs more approvals");
+        assertThat(node.holder("vera").operator().roles()).isEmpty();
+    }
+
+    @Test
+    void suggestsOperationsAndListsBuiltInApprovals() {
+        refused(
+                node.post(olga(), APPROVAL_RULE_SET, "{'operation':'token.delete','approvers':1}"),
+                404,
+                "token.destroy");
+        assertThat(node.get(olga(), APPROVAL_RULE_LIST).path("rules"))
+                .filteredOn(rule -> rule.path("builtIn").asInt() > 0)
+                .extracting(rule -> rule.path("operation").asText())
+                .containsExactly(
+                        "break-glass.rotate", "provider.set", "token.backup", "token.destroy", "token.force-init");
+    }
+
+    @Test
+    void refusesChangesThatLockEveryoneOut() {
+        require("node.drain", 1);
+        refused(node.post(olga(), APPROVAL_RULE_SET, "{'operation':'node.remove','approvers':1}"), 409, "at most 0");
+        refused(node.post(olga(), ROLE_REVOKE, roles("group", "ou=approvers", "approver")), 409, "approve node.drain");
+        done(node.post(olga(), ROLE_REVOKE, roles("group", "ou=approvers", "security-officer")));
+        refused(
+                node.post(olga(), ROLE_REVOKE, roles("group", "ou=officers", "security-officer")),
+                409,
+                "No security officer");
+
+        String strict = "{'certificateSecondFactor':'required'}";
+        refused(node.post(olga(), SIGN_IN_POLICY_SET, strict), 409, "no second factor");
+        done(node.post(olga(), OPERATOR_ALLOW_ENROLMENT, "{'provider':'certificate','name':'olga'}"));
+        done(node.post(olga(), SIGN_IN_POLICY_SET, strict));
+    }
+
+    @Test
+    void validatesSettingsLikeTheConfigurationFile() throws IOException {
+        refused(
+                node.post(olga(), SIGN_IN_POLICY_SET, "{'idleMinutes':1}"),
+                400,
+                "idle-minutes: expected a whole number from 2 to 720");
+        Map.of(
+                        "maxDepth",
+                        17,
+                        "peopleBase",
+                        "${HOME}",
+                        "accountDn",
+                        "no dn",
+                        "issuer",
+                        "https://a.example",
+                        "provider",
+                        "local",
+                        "authorities",
+                        directory.resolve("ca.pem").toString(),
+                        "secret",
+                        "",
+                        "servers",
+                        "host")
+                .forEach((field, value) -> {
+                    Map<String, Object> request =
+                            org.junit.jupiter.api.Assertions.assertDoesNotThrow(() -> directory());
+                    request.put(field, value);
+                    refused(node.post(olga(), PROVIDER_SET, request), 400, "");
+                });
+        assertThat(node.settings.current().settings().providers()).isEmpty();
+    }
+
+    @Test
+    void storesAtMostSixteenProviders() throws IOException {
+        Map<String, Object> request = directory();
+        for (int i = 0; i < OperatorSettings.MAX_PROVIDERS; i++) {
+            request.put("provider", "p" + i);
+            done(node.post(BREAK_GLASS, PROVIDER_SET, request));
+        }
+        refused(node.post(olga(), PROVIDER_SET, directory()), 507, "16 providers");
+    }
+
+    @Test
+    void sendsAStoredSecretOnlyToWhereItWentBefore() throws IOException {
+        done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
+        done(node.post(
+                BREAK_GLASS,
+                PROVIDER_SET,
+                Map.of(
+                        "provider",
+                        "sso",
+                        "kind",
+                        "oidc",
+                        "issuer",
+                        "https://a.invalid",
+                        "clientId",
+                        "hsm",
+                        "redirect",
+                        "https://hsm.invalid/sign-in/oidc/sso/return",
+                        "secret",
+                        SECRET)));
+        String otherCa =
+                Files.readString(TestAuthority.create(directory, "other").certificate());
+        for (AdminOperation operation : List.of(PROVIDER_SET, PROVIDER_TEST_SETTINGS)) {
+            for (Map<String, String> change : List.of(
+                    Map.of("provider", "corp", "servers", "127.0.0.1:2"),
+                    Map.of("provider", "corp", "authorities", otherCa),
+                    Map.of("provider", "corp", "accountDn", "cn=other"),
+                    Map.of("provider", "sso", "issuer", "https://b.invalid"))) {
+                refused(node.post(olga(), operation, change), 400, "enter it again");
+            }
+        }
+        done(node.post(BREAK_GLASS, PROVIDER_SET, "{'provider':'corp','maxDepth':2}"));
+    }
+
+    @Test
+    void neverShowsASecret() throws IOException {
+        require("provider.set", 1);
+        refused(node.post(olga(), PROVIDER_SET, directory()), 202, "");
+        done(node.approve(anne()));
+        done(node.post(olga(), PROVIDER_SET, directory()));
+        String shown = node.get(olga(), PROVIDER_LIST) + " " + node.get(olga(), APPROVAL_LIST) + node.trail.entries
+                + Files.readString(directory.resolve("data/operator-settings"), StandardCharsets.ISO_8859_1);
+        assertThat(shown)
+                .contains("[::1]:1", "Add the sign-in provider corp", "sha256:")
+                .doesNotContain(SECRET);
+    }
+
+    @Test
+    void importsTheFileOnceAndKeepsTheSettingsWithoutAMajority() throws Exception {
+        done(node.post(anne(), ROLE_REVOKE, roles("group", "ou=officers", "security-officer")));
+        files.with("approvals.node.drain", "1");
+        for (boolean hasMajority : List.of(true, false)) {
+            store.hasMajority = hasMajority;
+            restart();
+            assertThat(olga().operator().roles()).isEmpty();
+            assertThat(anne().operator().roles()).contains(Role.APPROVER);
+            assertThat(node.settings.current().settings().approvals()).isEmpty();
+        }
+        refused(node.post(anne(), ROLE_GRANT, roles("name", "vera", "viewer")), 503, "no majority");
+    }
+
+    @Test
+    void aNodeThatLagsMakesNoChangeUnderOlderSettings() {
+        store.lagging = node.settings.current().settings();
+        store.change(now -> now.withRoles(now.group("certificate", "ou=officers"), Set.of(Role.VIEWER))
+                .withApprovers(AdminOperation.OPERATOR_UNLOCK, 1)
+                .next());
+        Caller olga = olga();
+        assertThat(olga.operator().roles()).containsOnly(Role.SECURITY_OFFICER);
+        String subject = "{'provider':'certificate','name':'vera'}";
+        refused(node.post(olga, AdminOperation.OPERATOR_UNLOCK, subject), 403, "security-officer");
+        refused(node.post(anne(), AdminOperation.OPERATOR_UNLOCK, subject), 202, "");
+    }
+}

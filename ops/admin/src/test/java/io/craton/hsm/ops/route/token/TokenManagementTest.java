@@ -1,0 +1,275 @@
+package io.craton.hsm.ops.route.token;
+
+import static io.craton.hsm.ops.route.Fixture.assertRefused;
+import static io.craton.hsm.ops.route.Fixture.pin;
+import static io.craton.hsm.ops.route.Fixture.reason;
+import static io.craton.hsm.ops.route.Fixture.value;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.actors.admin.NewToken;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.Route.Done;
+import io.craton.hsm.ops.route.Route.Nothing;
+import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.application.TokenSessionResource;
+import io.craton.hsm.ops.route.application.TokenSessionResource.OpenRequest;
+import io.craton.hsm.ops.route.application.TokenSessionResource.Opened;
+import io.craton.hsm.ops.route.key.KeyResource;
+import io.craton.hsm.ops.route.key.KeyResource.Generated;
+import io.craton.hsm.ops.route.token.TokenResource.CreateRequest;
+import io.craton.hsm.ops.route.token.TokenResource.ForceInitRequest;
+import io.craton.hsm.ops.route.token.TokenResource.PinPolicyRequest;
+import io.craton.hsm.ops.route.token.TokenResource.RenameRequest;
+import io.craton.hsm.ops.route.token.TokenResource.TokenChanged;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Creating, renaming and replacing tokens on a real node with two slots. */
+class TokenManagementTest {
+    private static final SlotId FIRST = new SlotId(0);
+    private static final String SO_PIN = "officer-pin";
+    private static final String USER_PIN = "user-pin-1";
+
+    private final Fixture fixture = new Fixture();
+    private final OperatorApplication application = new OperatorApplication(fixture.hsm, new OperatorId("test", "app"));
+    private final List<Route<?, ?>> routes = Stream.of(
+                    new SlotResource(fixture).routes(),
+                    new TokenResource(fixture).routes(),
+                    new RecoveryResource(fixture).routes(),
+                    new TokenSessionResource(fixture, fixture.sessions).routes(),
+                    new KeyResource(fixture, fixture.sessions).routes())
+            .flatMap(List::stream)
+            .toList();
+
+    @BeforeEach
+    void createToken() {
+        fixture.admin.allSlotsAnswer = true;
+        assertThat(value(create("payments", 10), TokenChanged.class).slot()).isZero();
+    }
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    @Test
+    void createsAUsableTokenInTheNextEmptySlot() {
+        assertThat(token().applications()).isZero();
+        value(logIn(USER_PIN), Opened.class);
+
+        assertThat(value(create("web", null), TokenChanged.class).slot()).isOne();
+        assertThat(reason(create("third", null)))
+                .startsWith("All 2 slots have a token. Remove the setting cluster.slots");
+    }
+
+    @Test
+    void refusesLabelsThatAreTakenInvalidOrCannotBeChecked() {
+        assertThat(reason(create("payments", null))).contains("slot 0 already has the label");
+        assertRefused(
+                call(AdminOperation.TOKEN_INIT, new SlotResource.InitRequest("payments", pin(SO_PIN)), "slot", "1"),
+                409,
+                null);
+        for (String label : List.of("", "payments ", "a\nb", "x".repeat(33))) {
+            assertRefused(create(label, null), 400, null);
+        }
+        value(create("x".repeat(32), null), TokenChanged.class);
+        assertRefused(rename("x".repeat(32)), 409, null);
+        fixture.admin.allSlotsAnswer = false;
+        assertThat(reason(rename("other"))).startsWith("Slot 1 does not answer");
+    }
+
+    @Test
+    void neverReplacesATokenThatAnotherRequestHasCreatedFirst() {
+        try (NewToken late = new NewToken("", "late", 0, secret(SO_PIN), secret(USER_PIN))) {
+            assertThat(fixture.admin.tokenManager().create(FIRST, late, application.request(), next().deadlineNanos()))
+                    .isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED));
+        }
+        assertThat(token().label()).isEqualTo("payments");
+    }
+
+    @Test
+    void renamesATokenWhileItIsInUse() {
+        String serial = token().serial();
+        String session = value(logIn(USER_PIN), Opened.class).tokenSession();
+
+        value(rename("billing"), TokenChanged.class);
+
+        assertThat(tokenInfo().label()).isEqualTo("billing");
+        assertThat(tokenInfo().minPinBytes()).isEqualTo(10);
+        assertThat(token().serial()).isEqualTo(serial);
+        generate(session, "aes");
+    }
+
+    @Test
+    void enforcesTheMinimumPinLengthOnEveryPath() {
+        assertThat(reason(create("web", 11))).isEqualTo("A new PIN must have 11 to 255 bytes.");
+        assertRefused(policy(5), 400, null);
+        assertRefused(policy(65), 400, null);
+        value(policy(64), TokenChanged.class);
+        value(policy(12), TokenChanged.class);
+        assertThat(tokenInfo().minPinBytes()).isEqualTo(12);
+
+        assertThat(reason(call(
+                        AdminOperation.PIN_RESET,
+                        new SlotResource.UserPinRequest(pin(SO_PIN), pin("x".repeat(11))),
+                        "slot",
+                        "0")))
+                .isEqualTo("A new PIN must have 12 to 255 bytes.");
+        assertRefused(init(), 422, "PIN_LEN_RANGE");
+        assertRefused(forceInit(token().serial(), USER_PIN), 422, "PIN_LEN_RANGE");
+        SessionHandle session = ((Outcome.Done<SessionHandle>)
+                        fixture.hsm.ask(next(), new HsmRequest.OpenSession(FIRST, true)))
+                .value();
+        assertThat(fixture.hsm.ask(next(), new HsmRequest.SetPin(session, secret(USER_PIN), secret("x".repeat(11)))))
+                .isEqualTo(Outcome.refused(Fault.PIN_LEN_RANGE));
+        assertThat(fixture.hsm.ask(next(), new HsmRequest.SetPin(session, secret(USER_PIN), secret("x".repeat(12)))))
+                .isEqualTo(Outcome.OK);
+    }
+
+    @Test
+    void keepsTheMinimumPinLengthUntilTheTokenIsDeleted() {
+        value(init(), Done.class);
+        assertThat(token().minPinLength()).isEqualTo(10);
+
+        value(delete(), Done.class);
+        assertThat(token().minPinLength()).isEqualTo(6);
+    }
+
+    @Test
+    void replacesATokenWithoutItsSoPinAndSaysWhatIsLost() {
+        String serial = token().serial();
+        String session = value(logIn(USER_PIN), Opened.class).tokenSession();
+        generate(session, "aes");
+        generate(session, "ec");
+        assertThat(describe(AdminOperation.TOKEN_INIT, new SlotResource.InitRequest("payments", pin(SO_PIN))))
+                .isEqualTo("Initialise token \"payments\" (slot 0): destroys 2 keys and 1 other object");
+        assertRefused(forceInit(serial, "another-pin"), 409, "SESSION_EXISTS");
+        value(call(AdminOperation.TOKEN_SESSION_CLOSE, new Nothing(), "token-session", session), Done.class);
+        assertRefused(forceInit("ff00", "another-pin"), 422, "ARGUMENTS_BAD");
+
+        value(forceInit(serial, "another-pin"), TokenChanged.class);
+
+        assertThat(token().objects()).isZero();
+        assertThat(token().label()).isEqualTo("payments");
+        assertThat(token().serial()).isNotEqualTo(serial);
+        assertRefused(logIn(USER_PIN), 422, "PIN_INCORRECT");
+        value(logIn("another-pin"), Opened.class);
+    }
+
+    @Test
+    void showsForWhomAPinIsLockedAndHowManyAttemptsAreLeft() {
+        assertRefused(logIn("wrong"), 422, "PIN_INCORRECT");
+        assertThat(token().userPin().words()).isEqualTo("1 failed attempt, 9 left");
+        assertThat(token().userPin().owners())
+                .singleElement()
+                .satisfies(owner -> assertThat(owner.attemptsLeft()).isEqualTo(4));
+        for (int i = 0; i < 4; i++) {
+            assertRefused(logIn("wrong"), 422, "PIN_INCORRECT");
+        }
+
+        assertThat(token().userPin().locked()).isFalse();
+        assertThat(token().userPin().words()).isEqualTo("5 failed attempts, 5 left; locked for certificate:anne");
+        assertThat(token().soPin().words()).isEqualTo("set");
+    }
+
+    private RouteResult<?> create(String label, @Nullable Integer minPinLength) {
+        return call(
+                AdminOperation.TOKEN_CREATE, new CreateRequest(label, pin(SO_PIN), pin(USER_PIN), null, minPinLength));
+    }
+
+    private RouteResult<?> init() {
+        return call(AdminOperation.TOKEN_INIT, new SlotResource.InitRequest("payments", pin(SO_PIN)), "slot", "0");
+    }
+
+    private RouteResult<?> delete() {
+        return call(
+                AdminOperation.TOKEN_DESTROY,
+                new RecoveryResource.BlankRequest(Objects.requireNonNull(token().serial())),
+                "slot",
+                "0");
+    }
+
+    private RouteResult<?> rename(String label) {
+        return call(AdminOperation.TOKEN_RENAME, new RenameRequest(label), "slot", "0");
+    }
+
+    private RouteResult<?> policy(int length) {
+        return call(AdminOperation.PIN_SET_POLICY, new PinPolicyRequest(length), "slot", "0");
+    }
+
+    private RouteResult<?> forceInit(@Nullable String serial, String pins) {
+        return call(
+                AdminOperation.TOKEN_FORCE_INIT,
+                new ForceInitRequest(String.valueOf(serial), pin(pins), pin(pins)),
+                "slot",
+                "0");
+    }
+
+    private RouteResult<?> logIn(String userPin) {
+        return call(AdminOperation.TOKEN_SESSION_OPEN, new OpenRequest(pin(userPin)), "slot", "0");
+    }
+
+    private void generate(String session, String type) {
+        value(
+                call(
+                        AdminOperation.KEY_GENERATE,
+                        new KeyResource.KeyRequest(type, type, null, null, null, null, null, null),
+                        "token-session",
+                        session),
+                Generated.class);
+    }
+
+    private SlotView.Token token() {
+        return Objects.requireNonNull(value(call(AdminOperation.TOKEN_SHOW, new Nothing(), "slot", "0"), SlotView.class)
+                .token());
+    }
+
+    /** What C_GetTokenInfo reports. */
+    private TokenView tokenInfo() {
+        return ((Outcome.Done<TokenView>) fixture.hsm.ask(next(), new HsmRequest.GetToken(FIRST))).value();
+    }
+
+    private Call next() {
+        return application.next(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+    }
+
+    private Secret secret(String text) {
+        return pin(text).into(fixture.hsm.secrets());
+    }
+
+    private String describe(AdminOperation operation, Record request) {
+        List<Route<?, ?>> describers =
+                routes.stream().<Route<?, ?>>map(TokenManagementTest::describer).toList();
+        return value(
+                        fixture.call(describers, operation.method().name(), operation.path(), request, "slot", "0"),
+                        ChangeSummary.class)
+                .words();
+    }
+
+    private static <Q extends Record> Route<Q, ChangeSummary> describer(Route<Q, ?> route) {
+        return new Route<>(route.operation(), route.request(), ChangeSummary.class, route::describe);
+    }
+
+    private RouteResult<?> call(AdminOperation operation, Record request, String... variables) {
+        return fixture.call(routes, operation.method().name(), operation.path(), request, variables);
+    }
+}

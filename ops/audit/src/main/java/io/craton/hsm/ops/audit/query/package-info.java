@@ -1,5 +1,0 @@
-/** Questions that one node answers from the audit logs of all nodes. */
-@NullMarked
-package io.craton.hsm.ops.audit.query;
-
-import org.jspecify.annotations.NullMarked;

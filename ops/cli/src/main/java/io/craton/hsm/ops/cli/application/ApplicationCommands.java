@@ -1,0 +1,349 @@
+package io.craton.hsm.ops.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.TokenOption;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code application} commands: who may use which keys. */
+@Command(
+        name = "application",
+        description = "Register applications, grant them keys and revoke them.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  craton-admin application create web",
+            "  craton-admin application grant web --token payments --key tls",
+            "  craton-admin application revoke web"
+        },
+        subcommands = {
+            ApplicationCommands.ListAll.class,
+            ApplicationCommands.Show.class,
+            ApplicationCommands.Create.class,
+            ApplicationCommands.Change.class,
+            ClientCertificateCommands.EnrolApplication.class,
+            ApplicationCommands.AddGrant.class,
+            ApplicationCommands.RemoveGrant.class,
+            ApplicationCommands.Revoke.class,
+            ApplicationCommands.Delete.class
+        })
+public final class ApplicationCommands {
+    private static final String EXAMPLES = "%nExamples:%n";
+    private static final String CREDENTIALS =
+            "cn:NAME or subject:SUBJECT of a certificate, user:NAME or group:NAME on a node's machine,"
+                    + " any-certificate or any-local-user. Repeatable.";
+
+    private ApplicationCommands() {}
+
+    /** A command about one application. */
+    abstract static class Named extends OperationCommand {
+        @Parameters(paramLabel = "NAME", description = "Name of the application.")
+        String name = "";
+
+        Named(AdminOperation operation) {
+            super(operation);
+        }
+
+        /** Reports a change, and which nodes have confirmed it. */
+        final int changed(JsonNode reply, String sentence) {
+            return done(reply, sentence + " " + reply.path("words").asText());
+        }
+    }
+
+    /** The options that {@code create} and {@code set} share. */
+    static final class Settings {
+        @Option(names = "--description", paramLabel = "TEXT", description = "What the application is, and who runs it.")
+        private @Nullable String description;
+
+        @Option(
+                names = "--signatures-per-second",
+                paramLabel = "N",
+                description = "Rate limit of signatures; 0 for none.")
+        private @Nullable Integer signatures;
+
+        @Option(
+                names = "--operations-per-second",
+                paramLabel = "N",
+                description = "Rate limit of other operations; 0 for none.")
+        private @Nullable Integer operations;
+
+        @Option(
+                names = "--connections",
+                paramLabel = "N",
+                description = "Connections to each node; 0 for the node's default.")
+        private @Nullable Integer connections;
+
+        @Option(
+                names = "--sessions",
+                paramLabel = "N",
+                description = "Sessions on each node; 0 for the node's default.")
+        private @Nullable Integer sessions;
+
+        @Option(
+                names = "--request-megabytes",
+                paramLabel = "N",
+                description = "Memory for long requests on each node; 0 for the node's default.")
+        private @Nullable Integer requestMegabytes;
+
+        RequestBody body() {
+            RequestBody body = new RequestBody();
+            if (description != null) {
+                body.put("description", description);
+            }
+            put(body, "signaturesPerSecond", signatures);
+            put(body, "operationsPerSecond", operations);
+            put(body, "connections", connections);
+            put(body, "sessions", sessions);
+            put(body, "requestMegabytes", requestMegabytes);
+            return body;
+        }
+
+        private static void put(RequestBody body, String field, @Nullable Integer value) {
+            if (value != null) {
+                body.put(field, value);
+            }
+        }
+    }
+
+    @Command(
+            name = "list",
+            footerHeading = EXAMPLES,
+            footer = {"  craton-admin application list", "  craton-admin application list --token payments --key tls"})
+    static final class ListAll extends OperationCommand {
+        @Mixin
+        private TokenOption token = new TokenOption();
+
+        @Option(
+                names = "--key",
+                paramLabel = "LABEL",
+                description = "Only grants that may cover a key with this label.")
+        private @Nullable String label;
+
+        @Option(names = "--key-id", paramLabel = "HEX", description = "Only grants that may cover a key with this ID.")
+        private @Nullable String id;
+
+        ListAll() {
+            super(AdminOperation.APPLICATION_LIST_REGISTERED);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            AdminClient client = client();
+            List<String> query = new ArrayList<>();
+            if (token.isGiven()) {
+                query.add("slot=" + token.slot(client));
+            }
+            if (label != null) {
+                query.add("keyLabel=" + encoded(label));
+            }
+            if (id != null) {
+                query.add("keyId=" + encoded(id));
+            }
+            JsonNode list = client.get(AdminOperation.APPLICATION_LIST_REGISTERED.pathWith()
+                    + (query.isEmpty() ? "" : "?" + String.join("&", query)));
+            print(list, () -> ApplicationText.table(list));
+            if (!list.path("replicated").asBoolean()) {
+                note("These are the entries of this node's configuration file. The cluster has not imported them yet.");
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(name = "show")
+    static final class Show extends Named {
+        Show() {
+            super(AdminOperation.APPLICATION_SHOW);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode application = request(name);
+            print(application, () -> ApplicationText.details(application));
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "create",
+            footerHeading = EXAMPLES,
+            footer = {
+                "  craton-admin application create web",
+                "  craton-admin application create web --credential user:www-data"
+            })
+    static final class Create extends Named {
+        @Option(
+                names = "--credential",
+                paramLabel = "CREDENTIAL",
+                description = CREDENTIALS + " Default: cn: and the name of the application.")
+        private List<String> credentials = new ArrayList<>();
+
+        @Mixin
+        private Settings settings = new Settings();
+
+        Create() {
+            super(AdminOperation.APPLICATION_CREATE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode reply = send(settings.body().put("name", name).put("credentials", credentials));
+            return changed(
+                    reply,
+                    "Application " + name
+                            + " created. It has no access until you run 'craton-admin application grant'.");
+        }
+    }
+
+    @Command(
+            name = "set",
+            footerHeading = EXAMPLES,
+            footer = {
+                "  craton-admin application set web --signatures-per-second 500",
+                "  craton-admin application set web --add-credential cn:web2"
+            })
+    static final class Change extends Named {
+        @Option(names = "--add-credential", paramLabel = "CREDENTIAL", description = CREDENTIALS)
+        private List<String> added = new ArrayList<>();
+
+        @Option(
+                names = "--remove-credential",
+                paramLabel = "CREDENTIAL",
+                description = "Block a credential and end the sessions of its processes. Repeatable.")
+        private List<String> removed = new ArrayList<>();
+
+        @Mixin
+        private Settings settings = new Settings();
+
+        Change() {
+            super(AdminOperation.APPLICATION_SET);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            RequestBody body = settings.body();
+            if (!added.isEmpty()) {
+                body.put("addCredentials", added);
+            }
+            if (!removed.isEmpty()) {
+                body.put("removeCredentials", removed);
+            }
+            if (body.isEmpty()) {
+                throw new CliException(ExitCode.USAGE, "specify what to change; see --help");
+            }
+            return changed(send(body, name), "Application " + name + " changed.");
+        }
+    }
+
+    @Command(
+            name = "grant",
+            footerHeading = "%nWithout --allow, the application may use the keys.%n" + EXAMPLES,
+            footer = {
+                "  craton-admin application grant web --token payments --key tls",
+                "  craton-admin application grant ca --slot 1 --key 'ca-*' --allow use,create",
+                "  craton-admin application grant ca --grant 'slot=all keys=all allow=use'"
+            })
+    static final class AddGrant extends Named {
+        @Mixin
+        private GrantOptions options = new GrantOptions();
+
+        AddGrant() {
+            super(AdminOperation.APPLICATION_GRANT);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            Grant grant = options.grant(client(), Set.of(Right.USE));
+            return changed(
+                    send(new RequestBody().put("grant", grant.text()), name),
+                    "Granted to " + name + ": " + grant.describe() + ".");
+        }
+    }
+
+    @Command(
+            name = "ungrant",
+            footerHeading =
+                    "%nName the same token and keys as in the grant. Without --allow, all operations are removed.%n"
+                            + EXAMPLES,
+            footer = {
+                "  craton-admin application ungrant web --token payments --key tls",
+                "  craton-admin application ungrant ca --slot 1 --key 'ca-*' --allow create"
+            })
+    static final class RemoveGrant extends Named {
+        @Mixin
+        private GrantOptions options = new GrantOptions();
+
+        RemoveGrant() {
+            super(AdminOperation.APPLICATION_UNGRANT);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            Grant grant = options.grant(client(), EnumSet.allOf(Right.class));
+            JsonNode reply = send(new RequestBody().put("grant", grant.text()), name);
+            List<String> left = reply.path("application").path("grants").findValuesAsText("words");
+            return changed(
+                    reply,
+                    "Grant removed. "
+                            + (left.isEmpty()
+                                    ? name + " has no access."
+                                    : name + " may still: " + String.join("; ", left) + "."));
+        }
+    }
+
+    @Command(name = "revoke")
+    static final class Revoke extends Named {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        Revoke() {
+            super(AdminOperation.APPLICATION_REVOKE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(() -> {
+                int grants = client().call(AdminOperation.APPLICATION_SHOW, name)
+                        .path("grants")
+                        .size();
+                return "This ends all sessions of " + name + ", blocks its credentials and removes its " + grants
+                        + (grants == 1 ? " grant." : " grants.") + " No key is destroyed.";
+            });
+            JsonNode reply = request(name);
+            changed(reply, "Application " + name + " revoked.");
+            return reply.path("sessionsClosed").asBoolean() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+        }
+    }
+
+    @Command(name = "delete")
+    static final class Delete extends Named {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        Delete() {
+            super(AdminOperation.APPLICATION_DELETE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(() -> "This unblocks the credentials of " + name
+                    + ". If the cluster has a wildcard application, it admits them again.");
+            return changed(request(name), "Application " + name + " deleted.");
+        }
+    }
+}

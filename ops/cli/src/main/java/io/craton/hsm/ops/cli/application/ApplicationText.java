@@ -1,0 +1,74 @@
+package io.craton.hsm.ops.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.command.TextTable;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats registered applications for the terminal. */
+final class ApplicationText {
+    private ApplicationText() {}
+
+    /** One row for each credential or grant, whichever an application has more of. */
+    static String table(JsonNode list) {
+        TextTable table = new TextTable("NAME", "STATE", "CREDENTIALS", "GRANTS");
+        for (JsonNode application : list.path("applications")) {
+            JsonNode credentials = application.path("credentials");
+            JsonNode grants = application.path("grants");
+            table.row(
+                    application.path("name").asText(),
+                    application.path("state").asText(),
+                    credentials.path(0).path("text").asText(),
+                    grants.path(0).path("words").asText("no access"));
+            for (int i = 1; i < Math.max(credentials.size(), grants.size()); i++) {
+                table.row(
+                        " ",
+                        " ",
+                        credentials.path(i).path("text").asText(" "),
+                        grants.path(i).path("words").asText(" "));
+            }
+        }
+        return table.toString();
+    }
+
+    static String details(JsonNode application) {
+        TextTable table =
+                new TextTable("Name:", PlainText.of(application.path("name").asText()));
+        table.row("Description:", application.path("description").asText());
+        table.row("State:", application.path("state").asText());
+        rows(table, "Credentials:", rules(application.path("credentials")), "none");
+        if (!application.path("blockedCredentials").isEmpty()) {
+            rows(table, "Blocked:", rules(application.path("blockedCredentials")), "");
+        }
+        rows(table, "Grants:", rules(application.path("grants")), "none");
+        JsonNode limits = application.path("limits");
+        table.row("Signatures:", limit(limits.path("signaturesPerSecond"), " per second", "no limit"));
+        table.row("Other operations:", limit(limits.path("operationsPerSecond"), " per second", "no limit"));
+        table.row("Connections:", limit(limits.path("connections"), " per node", "default of the node"));
+        table.row("Sessions:", limit(limits.path("sessions"), " per node", "default of the node"));
+        table.row("Request memory:", limit(limits.path("requestMegabytes"), " MiB per node", "default of the node"));
+        table.row("Changed by:", application.path("changedBy").asText());
+        table.row("Changed at:", application.path("changedAt").asText());
+        if (application.path("imported").asBoolean()) {
+            table.row("Origin:", "configuration file; the slots in a certificate restrict it further");
+        }
+        return table.toString();
+    }
+
+    private static List<String> rules(JsonNode rules) {
+        List<String> lines = new ArrayList<>();
+        rules.forEach(rule -> lines.add(
+                rule.path("text").asText() + "  (" + rule.path("words").asText() + ")"));
+        return lines;
+    }
+
+    private static void rows(TextTable table, String heading, List<String> lines, String ifEmpty) {
+        table.row(heading, lines.isEmpty() ? ifEmpty : lines.getFirst());
+        lines.stream().skip(1).forEach(line -> table.row(" ", line));
+    }
+
+    private static String limit(JsonNode value, String unit, String ifUnset) {
+        return value.asInt() == 0 ? ifUnset : value.asInt() + unit;
+    }
+}

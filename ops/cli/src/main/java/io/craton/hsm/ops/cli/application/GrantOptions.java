@@ -1,0 +1,84 @@
+package io.craton.hsm.ops.cli.application;
+
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.KeyCondition;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.command.TokenOption;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that describe a grant: a token, its keys and the operations. */
+final class GrantOptions extends TokenOption {
+    @Option(names = "--key", paramLabel = "LABEL", description = "Keys with this label. It may end in * for a prefix.")
+    private @Nullable String label;
+
+    @Option(names = "--key-id", paramLabel = "HEX", description = "Keys with this ID.")
+    private @Nullable String id;
+
+    @Option(
+            names = "--attribute",
+            paramLabel = "NAME=VALUE",
+            description = "Keys with this attribute, such as key-type=ec. Repeatable.")
+    private Map<String, String> attributes = new LinkedHashMap<>();
+
+    @Option(names = "--all-keys", description = "All objects of the token.")
+    private boolean allKeys;
+
+    @Option(
+            names = "--allow",
+            split = ",",
+            paramLabel = "OPERATION",
+            description = "Operations: use, create, destroy, so.")
+    private List<String> allow = new ArrayList<>();
+
+    @Option(
+            names = "--grant",
+            paramLabel = "TEXT",
+            description = "The whole grant as 'application show' prints it, instead of the options above.")
+    private @Nullable String text;
+
+    /** @param byDefault the operations if the command line names none; {@code so} counts only for all keys */
+    Grant grant(AdminClient client, Set<Right> byDefault) throws CliException {
+        try {
+            List<KeyCondition> keys = keys();
+            if (text != null) {
+                if (isGiven() || allKeys || !keys.isEmpty() || !allow.isEmpty()) {
+                    throw new IllegalArgumentException("--grant cannot be combined with other options of the grant");
+                }
+                return Grant.parse(text);
+            }
+            if (allKeys != keys.isEmpty()) {
+                throw new IllegalArgumentException("specify either --all-keys, or --key, --key-id or --attribute");
+            }
+            Set<Right> rights = allow.isEmpty()
+                    ? byDefault.stream().filter(it -> allKeys || it != Right.SO).collect(Collectors.toSet())
+                    : allow.stream().map(Right::parse).collect(Collectors.toSet());
+            return new Grant(SlotSet.of(List.of(slot(client))), keys, rights);
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private List<KeyCondition> keys() {
+        List<KeyCondition> keys = new ArrayList<>();
+        if (label != null) {
+            keys.add(KeyCondition.parse("label", label));
+        }
+        if (id != null) {
+            keys.add(KeyCondition.parse("id", id));
+        }
+        attributes.forEach((name, value) -> keys.add(KeyCondition.parse(name, value)));
+        return keys;
+    }
+}

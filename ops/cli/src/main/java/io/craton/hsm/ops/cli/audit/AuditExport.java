@@ -1,0 +1,132 @@
+package io.craton.hsm.ops.cli.audit;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Exports the nodes' audit logs. */
+@Command(
+        name = "export",
+        description = {
+            "Copy the audit log of each node listed in --endpoint to DIRECTORY/NODE.",
+            "Later runs copy only new records."
+        })
+final class AuditExport extends AdminCommand {
+    private static final long FOLLOW_INTERVAL_SECONDS = 5;
+
+    @Parameters(paramLabel = "DIRECTORY", description = "Destination directory.")
+    private Path directory = Path.of("");
+
+    @Option(names = "--follow", description = "Keep copying new records until interrupted.")
+    private boolean follow;
+
+    @Option(
+            names = "--confirm",
+            description = {
+                "Verify each copy and confirm to its node that the records are safely stored.",
+                "If audit.keep-unconfirmed is set, a node deletes only confirmed records."
+            })
+    private boolean confirm;
+
+    /** A step that runs for each node. Unreachable nodes are reported and skipped. */
+    private interface Step {
+        void run(AuditCopy copy) throws CliException, IOException;
+    }
+
+    @Override
+    public Integer call() throws CliException {
+        List<AdminClient> clients = clients();
+        try {
+            while (true) {
+                List<AuditCopy> copies = copy(clients);
+                if (!follow) {
+                    print(document(copies), () -> lines(copies));
+                    return copies.size() == clients.size() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+                }
+                progress(copies.stream().mapToLong(AuditCopy::bytes).sum() + " bytes copied");
+                TimeUnit.SECONDS.sleep(FOLLOW_INTERVAL_SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.OK;
+        }
+    }
+
+    /**
+     * A node's copy of the tree can refer to records of any node. The trees are therefore copied from all nodes before
+     * any records; otherwise records written in between would appear to be missing.
+     */
+    private List<AuditCopy> copy(List<AdminClient> clients) throws CliException {
+        List<AuditCopy> copies = new ArrayList<>();
+        for (AdminClient client : clients) {
+            try {
+                copies.add(AuditCopy.copyTree(client, directory));
+            } catch (CliException e) {
+                skipOrThrow(e, clients.size());
+            } catch (IOException e) {
+                throw cannotWrite(e);
+            }
+        }
+        runForEach(copies, clients.size(), AuditCopy::copyRecords);
+        if (confirm) {
+            runForEach(copies, clients.size(), AuditCopy::confirm);
+        }
+        return copies;
+    }
+
+    private void runForEach(List<AuditCopy> copies, int nodes, Step step) throws CliException {
+        for (AuditCopy copy : List.copyOf(copies)) {
+            try {
+                step.run(copy);
+            } catch (CliException e) {
+                skipOrThrow(e, nodes);
+                copies.remove(copy);
+            } catch (IOException e) {
+                throw cannotWrite(e);
+            }
+        }
+    }
+
+    /** An unreachable node must not prevent the export of the other nodes' logs. */
+    private void skipOrThrow(CliException problem, int nodes) throws CliException {
+        if (nodes == 1 || problem.exitCode() != ExitCode.UNAVAILABLE) {
+            throw problem;
+        }
+        note(String.valueOf(problem.getMessage()));
+    }
+
+    private static CliException cannotWrite(IOException e) {
+        return new CliException(ExitCode.FAILED, "cannot write: " + FileErrors.describe(e));
+    }
+
+    private static ObjectNode document(List<AuditCopy> copies) {
+        ObjectNode document = JsonNodeFactory.instance.objectNode();
+        ArrayNode nodes = document.putArray("copies");
+        copies.forEach(copy -> nodes.addObject()
+                .put("node", copy.node())
+                .put("directory", copy.directory().toString())
+                .put("bytes", copy.bytes()));
+        return document;
+    }
+
+    private static String lines(List<AuditCopy> copies) {
+        return copies.stream()
+                .map(copy -> "Copied " + copy.bytes() + " bytes from " + copy.node() + " to " + copy.directory()
+                        + System.lineSeparator())
+                .collect(Collectors.joining());
+    }
+}

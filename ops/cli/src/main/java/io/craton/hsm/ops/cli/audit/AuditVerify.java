@@ -1,0 +1,128 @@
+package io.craton.hsm.ops.cli.audit;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.audit.Finding;
+import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.formats.log.Verification;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.NodeKeys;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Verifies exported audit logs offline. */
+@Command(
+        name = "verify",
+        description = {
+            "Verify that no record in exported audit logs is missing, modified or out of order. Reads"
+                    + " local files only.",
+            "Exits with code 1 if verification fails."
+        })
+final class AuditVerify extends AdminCommand {
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description =
+                    "Audit log and audit tree files of any nodes (plain or compressed), directories that contain them,"
+                            + " or the directory of 'audit export' or 'key usage --copy'.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = "--keys",
+            paramLabel = "FILE",
+            description = "The nodes' public keys, as printed by 'audit keys' when the cluster was created. Without"
+                    + " this option, signatures are not verified.")
+    private @Nullable Path keyFile;
+
+    @Override
+    public Integer call() throws CliException {
+        List<NoteKey> keys;
+        Verification.Result result;
+        try {
+            keys = keyFile == null ? List.of() : NodeKeys.read(keyFile);
+            result = new Verification(keys, records -> progress(records + " records read...")).check(files);
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot read: " + FileErrors.describe(e));
+        }
+        print(
+                document(result),
+                () -> (result.logs().isEmpty() ? "" : table(result) + System.lineSeparator())
+                        + verdict(result, keys)
+                        + System.lineSeparator());
+        result.findings().forEach(finding -> note(finding.toString()));
+        if (result.found() > result.findings().size()) {
+            note("and " + (result.found() - result.findings().size()) + " more");
+        }
+        result.others().forEach(file -> note(file + ": not an audit log"));
+        if (result.logs().isEmpty()) {
+            note("No audit records were found. Specify the directory that 'audit export' has written.");
+        } else if (keyFile == null) {
+            note("Signatures were not verified: specify --keys.");
+        }
+        return result.isWhole() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Claims only what was checked: anyone can compute a hash chain, or a tree without signatures. */
+    private static String verdict(Verification.Result result, List<NoteKey> keys) {
+        if (!result.isWhole()) {
+            return "VERIFICATION FAILED.";
+        }
+        String records =
+                result.logs().stream().mapToLong(Verification.Log::records).sum() + " records of "
+                        + result.logs().stream().map(Verification.Log::node).collect(Collectors.joining(", "));
+        if (keys.isEmpty() || result.head().isEmpty()) {
+            return "Consistent, but not verified against signatures: " + records + " match their hash chains."
+                    + (keys.isEmpty() ? "" : " The files contain no signed audit tree.");
+        }
+        return "Verified: " + records + " match their hash chains and, as far as they are anchored, the audit tree,"
+                + " which " + result.head().get().signers(keys).size() + " of " + keys.size() + " nodes have signed.";
+    }
+
+    private static ObjectNode document(Verification.Result result) {
+        ObjectNode document = JsonNodeFactory.instance.objectNode();
+        document.put("whole", result.isWhole());
+        ArrayNode logs = document.putArray("logs");
+        for (Verification.Log log : result.logs()) {
+            logs.addObject()
+                    .put("node", log.node())
+                    .put("first", log.first())
+                    .put("last", log.last())
+                    .put("records", log.records())
+                    .put("anchored", log.anchored());
+        }
+        result.head().ifPresent(head -> document.put("checkpoint", head.text()));
+        document.put("found", result.found());
+        ArrayNode findings = document.putArray("findings");
+        for (Finding finding : result.findings()) {
+            findings.addObject()
+                    .put("node", finding.node())
+                    .put("first", finding.first())
+                    .put("last", finding.last())
+                    .put("words", finding.words());
+        }
+        return document;
+    }
+
+    private static String table(Verification.Result result) {
+        TextTable table = new TextTable("NODE", "FIRST", "LAST", "RECORDS", "ANCHORED");
+        result.logs()
+                .forEach(log -> table.row(
+                        log.node(),
+                        String.valueOf(log.first()),
+                        String.valueOf(log.last()),
+                        String.valueOf(log.records()),
+                        log.anchored() == 0 ? "" : "up to " + log.anchored()));
+        return table.toString();
+    }
+}

@@ -1,0 +1,198 @@
+package io.craton.hsm.ops.cli.certificate;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.EnrolledClients;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that list and renew the certificates of operators and applications. None needs the key of a CA. */
+public final class ClientCertificateCommands {
+    private ClientCertificateCommands() {}
+
+    @Command(
+            name = "client-certificates",
+            footer = {"", "A certificate of a CA is listed once it has been used."})
+    public static final class ListAll extends OperationCommand {
+        ListAll() {
+            super(AdminOperation.CLIENT_CERTIFICATE_LIST);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode found = request();
+            TextTable table = new TextTable("TYPE", "NAME", "SERIAL", "STATE", "EXPIRES");
+            for (JsonNode it : found.path("certificates")) {
+                table.row(
+                        it.path("type").asText(),
+                        it.path("name").asText(),
+                        it.path("serial").asText(),
+                        it.path("state").asText(),
+                        it.path("expires").asText());
+            }
+            print(found, table::toString);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "renew",
+            description = {
+                "Renew the certificate that you sign in with, before it expires, and replace its file. The key stays the same.",
+                "",
+                "Example: craton-admin operator certificate renew --days 180"
+            })
+    public static final class RenewOwn extends AdminCommand {
+        @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
+        private @Nullable Integer days;
+
+        @Option(names = "--pkcs12", paramLabel = "FILE", description = "Also write this file for a browser.")
+        private @Nullable Path pkcs12;
+
+        @Option(
+                names = "--password-file",
+                paramLabel = "FILE",
+                description = "Read the password of the PKCS#12 file" + SecretSource.HELP)
+        private @Nullable String passwordFile;
+
+        @Override
+        public Integer call() throws CliException, IOException, GeneralSecurityException {
+            AdminClient client = client();
+            ClientKey files = options()
+                    .connection()
+                    .key()
+                    .orElseThrow(() -> new CliException(ExitCode.USAGE, "you do not sign in with a certificate"));
+            X509Certificate current = PemFiles.certificates(files.certificate()).getFirst();
+            if (!current.getPublicKey().getAlgorithm().equals("EC")) {
+                throw new CliException(
+                        ExitCode.USAGE, "only certificates with an EC key can be renewed; ask their issuer");
+            }
+            KeyPair keys = new KeyPair(current.getPublicKey(), PemFiles.privateKey(files.privateKey(), current));
+            byte[] renewed = NewCertificate.selfSigned(
+                    EnrolledClients.ISSUER,
+                    current.getSubjectX500Principal(),
+                    keys,
+                    NewCertificate.lifetime(days, NewCertificate.DEFAULT_DAYS));
+            String name = client.call(AdminOperation.SIGN_IN_SHOW).path("name").asText();
+            if (pkcs12 != null) {
+                PrivateFile.replace(pkcs12, NewCertificate.pkcs12(name, keys, renewed, passwordFile));
+            }
+            return enrol(client, name, NewCertificate.pem("CERTIFICATE", renewed), files.certificate());
+        }
+
+        /** The present file is replaced only when the cluster trusts its successor. */
+        private int enrol(AdminClient client, String name, byte[] pem, Path file) throws CliException, IOException {
+            Path draft = file.resolveSibling(file.getFileName() + ".renewed");
+            PrivateFile.replace(draft, pem);
+            try (RequestBody body = new RequestBody()
+                    .put("name", name)
+                    .put("certificate", new String(pem, StandardCharsets.US_ASCII))) {
+                JsonNode reply = client.send(AdminOperation.OPERATOR_CERTIFICATE_RENEW, body);
+                PrivateFile.replace(file, pem);
+                Files.delete(draft);
+                return done(reply, reply.path("words").asText() + " Replaced " + file + ".");
+            } catch (CliException e) {
+                if (e.isRefusal()) {
+                    Files.delete(draft);
+                } else {
+                    note("When 'operator certificate list' shows the new certificate, rename " + draft + " to " + file
+                            + ".");
+                }
+                throw e;
+            }
+        }
+    }
+
+    @Command(
+            name = "certificate",
+            description = {
+                "Generate a key and a certificate on this machine, and add the certificate to the credentials of an"
+                        + " application. This needs no CA, and the key is never sent. Earlier certificates stay valid.",
+                "",
+                "Example: craton-admin application certificate web --out web-2027"
+            })
+    public static final class EnrolApplication extends AdminCommand {
+        private static final int DEFAULT_DAYS = 365;
+
+        @Parameters(paramLabel = "NAME", description = "Name of the application.")
+        private String name = "";
+
+        @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
+        private @Nullable Integer days;
+
+        @Option(
+                names = "--out",
+                paramLabel = "DIRECTORY",
+                description = "Where to write client.pem and client.key (default: the current directory).")
+        private Path out = Path.of("");
+
+        @Override
+        public Integer call() throws CliException, IOException, GeneralSecurityException {
+            AdminClient client = client();
+            // The key is on disk before the cluster trusts it.
+            NewCertificate.Written written = write(out.toAbsolutePath());
+            try (RequestBody body =
+                    new RequestBody().put("addCredentials", List.of("certificate:" + written.fingerprint()))) {
+                JsonNode reply = client.send(AdminOperation.APPLICATION_SET, body, name);
+                return done(
+                        reply,
+                        written.words() + " Give both files to " + name + ". "
+                                + reply.path("words").asText());
+            } catch (CliException e) {
+                if (e.isRefusal()) {
+                    written.delete();
+                } else {
+                    note(written.words());
+                }
+                throw e;
+            }
+        }
+
+        private NewCertificate.Written write(Path directory)
+                throws CliException, IOException, GeneralSecurityException {
+            List<Path> files = List.of(directory.resolve("client.pem"), directory.resolve("client.key"));
+            for (Path file : files) {
+                if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                    throw new CliException(ExitCode.USAGE, file + " exists; use another --out");
+                }
+            }
+            KeyPair keys = LocalIssuer.newKeyPair();
+            byte[] certificate = NewCertificate.selfSigned(
+                    EnrolledClients.APPLICATION_ISSUER,
+                    new X500Principal("CN=" + Rdn.escapeValue(name)),
+                    keys,
+                    NewCertificate.lifetime(days, DEFAULT_DAYS));
+            Files.createDirectories(directory);
+            PrivateFile.replace(
+                    files.getLast(),
+                    NewCertificate.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+            PrivateFile.replace(files.getFirst(), NewCertificate.pem("CERTIFICATE", certificate));
+            return new NewCertificate.Written(files, Sha256.hex(certificate));
+        }
+    }
+}

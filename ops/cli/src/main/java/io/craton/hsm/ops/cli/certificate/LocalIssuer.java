@@ -1,0 +1,35 @@
+package io.craton.hsm.ops.cli.certificate;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.x509.CertificateWriter;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.time.Instant;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+
+/** Issues certificates with a P-256 key that was generated on this machine. */
+public record LocalIssuer(BigInteger serial, X500Principal issuer, Instant notBefore, Instant notAfter) {
+
+    public static KeyPair newKeyPair() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        return generator.generateKeyPair();
+    }
+
+    public byte[] sign(X500Principal subject, PublicKey key, List<Octets> extensions, PrivateKey signer)
+            throws GeneralSecurityException {
+        Octets algorithm = CertificateWriter.ECDSA_WITH_SHA256;
+        byte[] toBeSigned = new CertificateWriter(serial, algorithm, issuer, notBefore, notAfter)
+                .toBeSigned(subject, key.getEncoded(), extensions);
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(signer);
+        signature.update(toBeSigned);
+        return CertificateWriter.signed(toBeSigned, algorithm, signature.sign());
+    }
+}

@@ -1,0 +1,228 @@
+package io.craton.hsm.ops.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.HttpMethod;
+import io.craton.hsm.ops.cli.client.ApiTransport.NoAnswerException;
+import io.craton.hsm.ops.cli.client.ApiTransport.Request;
+import io.craton.hsm.ops.program.ExitCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client of the administration API. It sticks to the first reachable node, because token sessions are local to a node.
+ * It connects again if a connection breaks. Reads fail over to the next node; a change is executed at most once. Not
+ * thread-safe.
+ */
+public final class AdminClient {
+    private static final int MAX_LIMITED_ATTEMPTS = 10;
+    private static final Duration LIMITED_DELAY = Duration.ofSeconds(1);
+
+    /** For one request to one node, as long as its connections break. */
+    static final int MAX_CONNECTIONS = 3;
+
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(200);
+
+    /** Longer than the API's own 15 s timeout. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration PATIENT_TIMEOUT = Duration.ofMinutes(30);
+
+    private final List<String> endpoints;
+    private final ApiTransport transport;
+    private int preferred;
+    private Duration readTimeout = READ_TIMEOUT;
+
+    /** @param token bearer token of a saved sign-in */
+    public AdminClient(ConnectionSettings settings, Optional<String> token) throws CliException {
+        this.endpoints = settings.endpoints();
+        this.transport = new ApiTransport(settings, token);
+    }
+
+    /** From now on, waits long enough for operations whose time grows with the data, such as backups. */
+    public AdminClient patient() {
+        readTimeout = PATIENT_TIMEOUT;
+        return this;
+    }
+
+    /** From now on, sends nothing to a node that shows one of these keys, given by their fingerprints. */
+    public AdminClient distrusting(Set<String> keys) {
+        transport.distrust(keys);
+        return this;
+    }
+
+    /** Calls an operation that has no request fields. */
+    public JsonNode call(AdminOperation operation, Object... pathValues) throws CliException {
+        if (!operation.method().changes()) {
+            return get(operation.pathWith(pathValues));
+        }
+        try (RequestBody empty = new RequestBody()) {
+            return send(operation, empty, pathValues);
+        }
+    }
+
+    /** Calls an operation that changes something. The caller closes {@code body}. */
+    public JsonNode send(AdminOperation operation, RequestBody body, Object... pathValues) throws CliException {
+        HttpMethod method = operation.method();
+        return exchange(
+                method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null, ApiReply::document);
+    }
+
+    /** Calls a DELETE operation whose path is followed by a query. */
+    public JsonNode delete(String path) throws CliException {
+        return exchange("DELETE", path, null, ApiReply::document);
+    }
+
+    /** @param path from {@link AdminOperation#pathWith}, optionally followed by a query */
+    public JsonNode get(String path) throws CliException {
+        return exchange("GET", path, null, ApiReply::document);
+    }
+
+    /** As {@link #get}, for one of many requests in a row: waits while the node limits their rate. */
+    public JsonNode getPatiently(String path) throws CliException {
+        return whileLimited(() -> get(path));
+    }
+
+    /** One request. */
+    public interface Attempt {
+        JsonNode make() throws CliException;
+    }
+
+    /** Repeats a request that the node has refused because of its rate. */
+    public static JsonNode whileLimited(Attempt attempt) throws CliException {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                return attempt.make();
+            } catch (CliException e) {
+                if (!e.hasKind("too-many-requests") || attempts == MAX_LIMITED_ATTEMPTS) {
+                    throw e;
+                }
+                LockSupport.parkNanos(LIMITED_DELAY.toNanos());
+            }
+        }
+    }
+
+    /** Calls an operation without request fields once, and returns the response whatever its status. */
+    public ApiReply fetch(AdminOperation operation) throws CliException {
+        try (RequestBody empty = new RequestBody()) {
+            return fetch(operation, empty);
+        }
+    }
+
+    /** The same with request fields. The caller closes {@code body}. */
+    public ApiReply fetch(AdminOperation operation, RequestBody body) throws CliException {
+        HttpMethod method = operation.method();
+        return exchange(method.name(), operation.pathWith(), method.hasBody() ? body : null, reply -> reply);
+    }
+
+    /** Turns a response into the result of a call. */
+    private interface ReplyReader<T> {
+        T read(ApiReply reply) throws CliException;
+    }
+
+    private <T> T exchange(String method, String path, @Nullable RequestBody body, ReplyReader<T> reader)
+            throws CliException {
+        Request request = new Request(method, path, body == null ? new byte[0] : body.bytes(), readTimeout);
+        try {
+            return atAnyNode(request, reader);
+        } finally {
+            Arrays.fill(request.body(), (byte) 0);
+        }
+    }
+
+    /** Starts with the preferred node. If none can serve the request, the failure has the reason of each. */
+    private <T> T atAnyNode(Request request, ReplyReader<T> reader) throws CliException {
+        List<String> reasons = new ArrayList<>();
+        CliException refusal = null;
+        while (reasons.size() < endpoints.size()) {
+            String endpoint = endpoints.get(preferred);
+            try {
+                return reader.read(atNode(endpoint, request));
+            } catch (NoAnswerException e) {
+                reasons.add(endpoint + " (" + e.getMessage() + ")");
+            } catch (CliException e) {
+                // A sealed node has done nothing, so even a change can go to the next one.
+                boolean mayMoveOn = request.changes() ? e.hasKind("sealed") : e.exitCode() == ExitCode.UNAVAILABLE;
+                if (!mayMoveOn || endpoints.size() == 1) {
+                    throw e;
+                }
+                refusal = e;
+                reasons.add(endpoint + " (" + e.getMessage() + ")");
+            }
+            preferred = (preferred + 1) % endpoints.size();
+        }
+        String list = String.join(", ", reasons);
+        throw refusal != null
+                ? refusal.withMessage("no node can serve the request: " + list)
+                : new CliException(
+                        ExitCode.UNAVAILABLE,
+                        "cannot reach any node at " + list
+                                + "; check that the nodes are running, or use --endpoint to specify one that is");
+    }
+
+    /** @throws NoAnswerException only if the request has certainly changed nothing */
+    private ApiReply atNode(String endpoint, Request request) throws CliException, NoAnswerException {
+        String key = UUID.randomUUID().toString();
+        for (int connections = 1; ; connections++) {
+            try {
+                return transport.exchange(endpoint, request, request.changes() ? idempotency(key, 1) : Map.of());
+            } catch (NoAnswerException e) {
+                if (request.changes() && e.wasSent()) {
+                    Optional<ApiReply> reply = e.isBroken() ? lostReply(endpoint, request, key) : Optional.empty();
+                    return reply.orElseThrow(() -> new CliException(
+                            ExitCode.UNAVAILABLE,
+                            endpoint + " did not respond: " + e.getMessage()
+                                    + "; the change may or may not have been made, so check before you retry"));
+                }
+                if (!e.isBroken() || connections == MAX_CONNECTIONS) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
+            }
+        }
+    }
+
+    /**
+     * Asks for the response to a change again, and waits while the node is still working on it. A node never executes
+     * such a repetition: after a restart, it could not know whether it has made the change before.
+     *
+     * @return empty if the outcome remains unknown
+     */
+    private Optional<ApiReply> lostReply(String endpoint, Request request, String key) {
+        long start = System.nanoTime();
+        int connections = 1;
+        for (int attempt = 2; System.nanoTime() - start < request.timeout().toNanos(); attempt++) {
+            try {
+                ApiReply reply = transport.exchange(endpoint, request, idempotency(key, attempt));
+                if (reply.hasHeader("Idempotency-Replayed")) {
+                    return Optional.of(reply);
+                }
+                if (!reply.hasHeader("Retry-After")) {
+                    break;
+                }
+                LockSupport.parkNanos(LIMITED_DELAY.toNanos());
+            } catch (NoAnswerException e) {
+                if (!e.isBroken() || ++connections == MAX_CONNECTIONS) {
+                    break;
+                }
+                LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
+            } catch (CliException e) {
+                // A refusal of the repetition says nothing about the first attempt, which the caller reports.
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Map<String, String> idempotency(String key, int attempt) {
+        return Map.of("Idempotency-Key", key, "Idempotency-Attempt", Integer.toString(attempt));
+    }
+}

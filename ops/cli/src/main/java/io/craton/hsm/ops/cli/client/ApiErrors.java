@@ -1,0 +1,63 @@
+package io.craton.hsm.ops.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.program.ExitCode;
+
+/** Maps a problem document of the API to an exit code and a message. */
+final class ApiErrors {
+    private static final String TYPE = "urn:craton-hsm:problem:";
+
+    private ApiErrors() {}
+
+    static CliException of(int status, JsonNode problem) {
+        String type = problem.path("type").asText();
+        String kind = type.startsWith(TYPE) ? type.substring(TYPE.length()) : "";
+        String detail = problem.path("detail").asText();
+        String title = problem.path("title").asText("the node returned status " + status);
+        String message = detail.isEmpty() ? title : detail;
+        return new CliException(exitCode(status, kind), PlainText.of(message) + advice(kind), kind);
+    }
+
+    /** For a refusal whose problem document was lost. */
+    static CliException notSignedIn(boolean wasSignIn) {
+        String kind = "not-signed-in";
+        return new CliException(
+                ExitCode.DENIED,
+                wasSignIn
+                        ? "Sign-in failed. Check what you entered; if it is right, ask your security officer."
+                        : "Your sign-in has ended, or your certificate was refused or needs a one-time code."
+                                + " Run 'craton-admin login', which says which.",
+                kind);
+    }
+
+    private static int exitCode(int status, String kind) {
+        return switch (kind) {
+            case "malformed-request", "method-not-allowed", "too-large", "wrong-content-type" -> ExitCode.USAGE;
+            case "not-signed-in", "code-needed", "not-allowed", "wrong-pin", "wrong-secret", "pin-locked" ->
+                ExitCode.DENIED;
+            case "unavailable" -> ExitCode.UNAVAILABLE;
+            // A problem type without a case above, for example from a newer node.
+            default ->
+                switch (status) {
+                    case 401, 403 -> ExitCode.DENIED;
+                    case 503 -> ExitCode.UNAVAILABLE;
+                    default -> ExitCode.FAILED;
+                };
+        };
+    }
+
+    private static String advice(String kind) {
+        return switch (kind) {
+            case "not-signed-in" ->
+                " Run 'craton-admin login', or specify an operator's --certificate and --private-key.";
+            case "code-needed" -> " Run 'craton-admin login'.";
+            case "pin-locked" ->
+                " A security officer can set a new user PIN with 'craton-admin pin reset', or unlock the"
+                        + " PIN with 'craton-admin token unlock'.";
+            case "unavailable", "outcome-unknown" -> " Run 'craton-admin status' to see which nodes are reachable.";
+            case "sealed" -> " Run 'craton-admin unseal'.";
+            case "too-many-requests" -> " Wait a second and try again.";
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,65 @@
+package io.craton.hsm.ops.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The administration API of one node for other programs, with an operator's certificate. Thread-safe. */
+public final class OperatorClient {
+    private final ConnectionSettings settings;
+    private final Path certificate;
+
+    /** @param endpoint {@code https://HOST:PORT} */
+    public OperatorClient(String endpoint, Path authorities, Path certificate, Path privateKey) {
+        this.settings = new ConnectionSettings(
+                List.of(endpoint), authorities, Optional.of(new ClientKey(certificate, privateKey)));
+        this.certificate = certificate;
+    }
+
+    /**
+     * Calls an operation once.
+     *
+     * @param fields of the request: strings, integers, and secrets as {@code char[]}
+     * @return the response; empty if the change now waits for approval
+     */
+    public Optional<JsonNode> call(AdminOperation operation, Map<String, ?> fields, Object... pathValues)
+            throws CliException {
+        AdminClient client = new AdminClient(settings, Optional.empty());
+        try (RequestBody body = new RequestBody()) {
+            fields.forEach((name, value) -> {
+                switch (value) {
+                    case Integer number -> body.put(name, number.longValue());
+                    case char[] secret -> body.secret(name, secret);
+                    default -> body.put(name, value.toString());
+                }
+            });
+            return Optional.of(client.send(operation, body, pathValues));
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.APPROVAL_PENDING) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Saves this connection as the current user's settings of {@code craton-admin}.
+     *
+     * @return false if the user already has settings for another operator, which are kept
+     */
+    public boolean saveAsDefault() throws IOException {
+        Path file = ConnectionSettings.defaultFile(System.getenv());
+        if (Files.exists(file) && !Files.readString(file).contains(certificate.toString())) {
+            return false;
+        }
+        settings.save(file);
+        return true;
+    }
+}

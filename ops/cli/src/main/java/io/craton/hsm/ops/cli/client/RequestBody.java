@@ -1,0 +1,142 @@
+package io.craton.hsm.ops.cli.client;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * The JSON body of a request. It is wiped on close, and PINs are never copied into a {@code String}. Not thread-safe.
+ */
+public final class RequestBody implements AutoCloseable {
+    /** The limit of the API. */
+    private static final int MAX_CHARS = 64 * 1024;
+
+    private final char[] text = new char[MAX_CHARS];
+    private int length;
+
+    public RequestBody() {
+        append('{');
+    }
+
+    public RequestBody put(String field, String value) {
+        return secret(field, value.toCharArray());
+    }
+
+    public RequestBody put(String field, long value) {
+        name(field);
+        String.valueOf(value).chars().forEach(character -> append((char) character));
+        return this;
+    }
+
+    public RequestBody put(String field, boolean value) {
+        name(field);
+        String.valueOf(value).chars().forEach(character -> append((char) character));
+        return this;
+    }
+
+    /** The caller keeps ownership of {@code value} and must wipe it. */
+    public RequestBody secret(String field, char[] value) {
+        name(field);
+        return quoted(value);
+    }
+
+    /** Adds a secret, and wipes {@code value}. */
+    public RequestBody take(String field, char[] value) {
+        try {
+            return secret(field, value);
+        } finally {
+            Arrays.fill(value, '\0');
+        }
+    }
+
+    /** The caller keeps ownership of {@code text} and must wipe it. */
+    public RequestBody ascii(String field, byte[] text) {
+        CharBuffer characters = StandardCharsets.US_ASCII.decode(ByteBuffer.wrap(text));
+        try {
+            return secret(field, characters.array());
+        } finally {
+            Arrays.fill(characters.array(), '\0');
+        }
+    }
+
+    /** The caller keeps ownership of {@code value} and must wipe it. */
+    public RequestBody base64(String field, byte[] value) {
+        byte[] encoded = Base64.getEncoder().encode(value);
+        try {
+            return ascii(field, encoded);
+        } finally {
+            Arrays.fill(encoded, (byte) 0);
+        }
+    }
+
+    public RequestBody put(String field, List<String> values) {
+        name(field);
+        append('[');
+        for (int i = 0; i < values.size(); i++) {
+            if (i > 0) {
+                append(',');
+            }
+            quoted(values.get(i).toCharArray());
+        }
+        append(']');
+        return this;
+    }
+
+    public boolean isEmpty() {
+        return length == 1;
+    }
+
+    private RequestBody quoted(char[] value) {
+        append('"');
+        for (char character : value) {
+            if (character < ' ' || character == '"' || character == '\\') {
+                append('\\');
+                append('u');
+                String hex = "%04x".formatted((int) character);
+                hex.chars().forEach(digit -> append((char) digit));
+            } else {
+                append(character);
+            }
+        }
+        append('"');
+        return this;
+    }
+
+    private void name(String field) {
+        if (length > 1) {
+            append(',');
+        }
+        append('"');
+        for (char character : JsonStringEncoder.getInstance().quoteAsString(field)) {
+            append(character);
+        }
+        append('"');
+        append(':');
+    }
+
+    private void append(char character) {
+        if (length >= MAX_CHARS - 1) {
+            throw new IllegalArgumentException("the request is longer than " + MAX_CHARS + " characters");
+        }
+        text[length++] = character;
+    }
+
+    /** Returns the body in UTF-8. The caller must wipe it. */
+    public byte[] bytes() {
+        text[length] = '}';
+        ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(text, 0, length + 1));
+        byte[] bytes = Arrays.copyOf(encoded.array(), encoded.limit());
+        Arrays.fill(encoded.array(), (byte) 0);
+        return bytes;
+    }
+
+    @Override
+    public void close() {
+        Arrays.fill(text, '\0');
+        length = 0;
+    }
+}

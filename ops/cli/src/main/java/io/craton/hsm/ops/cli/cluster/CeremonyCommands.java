@@ -1,0 +1,159 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.shares.InvalidShareException;
+import io.craton.hsm.core.shares.Share;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code ceremony} commands. */
+@Command(
+        name = "ceremony",
+        description = "Split the protection of the cluster key among custodians, with a signed transcript.",
+        subcommands = {
+            CeremonyRunCommand.class,
+            CeremonyCommands.Confirm.class,
+            CeremonyCommands.Open.class,
+            CeremonyCommands.Transcript.class
+        })
+public final class CeremonyCommands {
+    private CeremonyCommands() {}
+
+    /** A custodian's share. */
+    static final class ShareOptions {
+        @Parameters(paramLabel = "FILE", description = "Your share file, or - for standard input.")
+        private String file = "";
+
+        @Option(
+                names = "--key",
+                paramLabel = "FILE",
+                description = "Your private key (PEM, PKCS#8). Without it, the share must be decrypted already.")
+        private @Nullable Path key;
+
+        /** The caller closes the share. */
+        Share read() throws CliException {
+            byte[] content = {};
+            try {
+                content = CeremonyPlan.bytes(Path.of(file.equals("-") ? "/dev/stdin" : file));
+                if (key == null) {
+                    return Share.parse(content);
+                }
+                ShareEnvelope envelope = ShareEnvelope.parse(new String(content, StandardCharsets.US_ASCII));
+                return envelope.open(PemFiles.privateKey(key, envelope.keyType()));
+            } catch (IOException e) {
+                throw new CliException(ExitCode.USAGE, "cannot read " + FileErrors.describe(e));
+            } catch (InvalidShareException | IllegalArgumentException e) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        file + ": " + e.getMessage() + (key == null ? "; an encrypted share needs --key" : ""));
+            } catch (TlsFilesException e) {
+                throw e.getCause() instanceof GeneralSecurityException
+                        ? wrongKey()
+                        : new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+            } catch (GeneralSecurityException e) {
+                throw wrongKey();
+            } finally {
+                Arrays.fill(content, (byte) 0);
+            }
+        }
+
+        private CliException wrongKey() {
+            return new CliException(
+                    ExitCode.FAILED, key + " cannot decrypt " + file + ": it is for another key, or it is damaged");
+        }
+    }
+
+    @Command(
+            name = "confirm",
+            description = {
+                "Decrypt your share, and print a code that shows that you can. Needs no cluster.",
+                "The code is not secret. Give it to the operator who runs the ceremony."
+            },
+            footer = {"", "Example:", "  craton-admin ceremony confirm alice.share --key alice.key > alice.confirmation"
+            })
+    static final class Confirm extends AdminCommand {
+        @Mixin
+        private ShareOptions options = new ShareOptions();
+
+        @Override
+        public Integer call() throws CliException {
+            try (Share share = options.read()) {
+                note("This is " + share + "; " + share.threshold() + " shares unseal.");
+                String code = ShareEnvelope.confirmation(share);
+                return done(JsonNodeFactory.instance.objectNode().put("confirmation", code), code);
+            }
+        }
+    }
+
+    @Command(
+            name = "open",
+            description = "Decrypt your share and print it. Needs no cluster.",
+            footer = {
+                "",
+                "Example:",
+                "  craton-admin ceremony open alice.share --key alice.key | craton-admin unseal --file -"
+            })
+    static final class Open extends AdminCommand {
+        @Mixin
+        private ShareOptions options = new ShareOptions();
+
+        @Override
+        public Integer call() throws CliException {
+            try (Share share = options.read()) {
+                return printSecret(share.text());
+            }
+        }
+    }
+
+    @Command(
+            name = "transcript",
+            description = "Get the signed transcript of a ceremony that was interrupted. Fails if its shares are not"
+                    + " in use.")
+    static final class Transcript extends AdminCommand {
+        @Parameters(paramLabel = "DIRECTORY", description = "The directory of the ceremony.")
+        private Path directory = Path.of("");
+
+        @Override
+        public Integer call() throws CliException {
+            Path file = signTranscript(client(), directory);
+            return done(
+                    JsonNodeFactory.instance.objectNode().put("transcript", file.toString()), "Wrote " + file + ".");
+        }
+    }
+
+    /** Writes the transcript and its signature into the directory of a ceremony, and returns the transcript's path. */
+    static Path signTranscript(AdminClient client, Path directory) throws CliException {
+        Path transcript = directory.resolve("transcript.json");
+        try (RequestBody body = new RequestBody()) {
+            byte[] report = CeremonyPlan.bytes(directory.resolve(CeremonyDirectory.REPORT));
+            JsonNode signed = client.send(
+                    AdminOperation.CEREMONY_SIGN, body.put("report", new String(report, StandardCharsets.UTF_8)));
+            PrivateFile.replace(transcript, signed.path("transcript").asText().getBytes(StandardCharsets.UTF_8));
+            PrivateFile.replace(
+                    directory.resolve("transcript.pem"),
+                    signed.path("statement").asText().getBytes(StandardCharsets.US_ASCII));
+            return transcript;
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, FileErrors.describe(e));
+        }
+    }
+}

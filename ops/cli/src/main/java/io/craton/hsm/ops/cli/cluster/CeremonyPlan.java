@@ -1,0 +1,197 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.keyring.ProtectionMethod;
+import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.spec.InvalidKeySpecException;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The declarative file of a key ceremony ({@code docs/operate/key-ceremonies.md}).
+ *
+ * @param cluster the name of the cluster that the ceremony is meant for
+ * @param sha256 the digest of the file
+ */
+record CeremonyPlan(
+        String title,
+        String cluster,
+        ProtectionMethod method,
+        int threshold,
+        List<Custodian> custodians,
+        List<String> witnesses,
+        String sha256) {
+    private static final int MAX_BYTES = 64 * 1024;
+    private static final int MAX_TEXT = 100;
+    private static final int MAX_WITNESSES = 16;
+
+    record Custodian(String name, PublicKey key) {
+        /** The SHA-256 digest of the public key in DER. */
+        String fingerprint() {
+            return Sha256.hex(key.getEncoded());
+        }
+    }
+
+    /** A mistake in the file. */
+    private static final class InvalidPlanException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        InvalidPlanException(String message) {
+            super(message);
+        }
+    }
+
+    static CeremonyPlan read(Path file) throws CliException {
+        try {
+            byte[] bytes = bytes(file);
+            JsonNode plan = JsonMapper.builder()
+                    .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, JsonParser.Feature.ALLOW_COMMENTS)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .build()
+                    .readTree(bytes);
+            return of(plan, file, Sha256.hex(bytes));
+        } catch (JsonProcessingException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    file + ", line " + e.getLocation().getLineNr() + ": " + PlainText.of(e.getOriginalMessage()));
+        } catch (IOException e) {
+            throw new CliException(ExitCode.USAGE, "cannot read " + FileErrors.describe(e));
+        } catch (InvalidPlanException | IllegalArgumentException | TlsFilesException e) {
+            throw new CliException(ExitCode.USAGE, file + ": " + PlainText.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static CeremonyPlan of(JsonNode plan, Path file, String sha256) throws InvalidPlanException, IOException {
+        requireKnown(plan, List.of("title", "cluster", "protection", "threshold", "custodians", "witnesses"));
+        ProtectionMethod method = ProtectionMethod.named(plan.path("protection").asText("shares"))
+                .filter(named -> named == ProtectionMethod.SHARES || named.usesDevice())
+                .orElseThrow(() -> new InvalidPlanException("protection must be shares, tpm or pkcs11"));
+        if (!plan.path("threshold").isInt() || !plan.path("custodians").isArray()) {
+            throw new InvalidPlanException("threshold (a number) and custodians (a list) are required");
+        }
+        int threshold = plan.path("threshold").asInt();
+        ShareSet.requireSizes(threshold, plan.path("custodians").size());
+        return new CeremonyPlan(
+                text(plan.path("title"), "title"),
+                text(plan.path("cluster"), "cluster"),
+                method,
+                threshold,
+                custodians(plan.path("custodians"), file),
+                witnesses(plan.path("witnesses")),
+                sha256);
+    }
+
+    private static List<Custodian> custodians(JsonNode entries, Path file) throws InvalidPlanException, IOException {
+        List<Custodian> custodians = new ArrayList<>();
+        for (JsonNode entry : entries) {
+            requireKnown(entry, List.of("name", "publicKey"));
+            String name = text(entry.path("name"), "the name of a custodian");
+            if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
+                throw new InvalidPlanException("custodian " + name + ": use up to 64 letters, digits and . _ @ -");
+            }
+            if (!entry.path("publicKey").isTextual()) {
+                throw new InvalidPlanException("custodian " + name + " needs publicKey, the path of a PEM file");
+            }
+            Custodian custodian = new Custodian(
+                    name, publicKey(file.resolveSibling(entry.path("publicKey").asText())));
+            for (Custodian other : custodians) {
+                if (other.name().equalsIgnoreCase(name) || other.key().equals(custodian.key())) {
+                    throw new InvalidPlanException(
+                            "custodians " + other.name() + " and " + name + " have the same name or the same key");
+                }
+            }
+            custodians.add(custodian);
+        }
+        return List.copyOf(custodians);
+    }
+
+    private static List<String> witnesses(JsonNode entries) throws InvalidPlanException {
+        if (!entries.isMissingNode() && (!entries.isArray() || entries.size() > MAX_WITNESSES)) {
+            throw new InvalidPlanException("witnesses must be a list of up to " + MAX_WITNESSES + " names");
+        }
+        List<String> names = new ArrayList<>();
+        for (JsonNode entry : entries) {
+            names.add(text(entry, "a witness"));
+        }
+        return List.copyOf(names);
+    }
+
+    /** Reads a public key or a certificate, and checks that a share can be encrypted to it. */
+    private static PublicKey publicKey(Path file) throws InvalidPlanException, IOException {
+        Optional<byte[]> der = PemText.read("PUBLIC KEY", new String(bytes(file), StandardCharsets.ISO_8859_1));
+        try {
+            PublicKey key = der.isPresent()
+                    ? decode(der.get())
+                    : PemFiles.certificates(file).getFirst().getPublicKey();
+            if (!ShareEnvelope.KEY_TYPES.contains(key.getAlgorithm())) {
+                throw new InvalidKeySpecException("it is for signatures only");
+            }
+            var _ = ShareEnvelope.encrypt(new byte[1], key);
+            return key;
+        } catch (GeneralSecurityException e) {
+            throw new InvalidPlanException("cannot encrypt to the key in " + file + ": " + e.getMessage()
+                    + "; use RSA, P-256, P-384, P-521, X25519, X448 or ML-KEM");
+        }
+    }
+
+    private static PublicKey decode(byte[] der) throws GeneralSecurityException {
+        for (String type : ShareEnvelope.KEY_TYPES) {
+            try {
+                return KeyFactory.getInstance(type).generatePublic(new X509EncodedKeySpec(der));
+            } catch (InvalidKeySpecException e) {
+                // It may be of the next type.
+            }
+        }
+        throw new InvalidKeySpecException("its type is not supported");
+    }
+
+    private static void requireKnown(JsonNode object, List<String> fields) throws InvalidPlanException {
+        for (var field : object.properties()) {
+            if (!fields.contains(field.getKey())) {
+                throw new InvalidPlanException(
+                        "unknown field " + field.getKey() + "; expected one of " + String.join(", ", fields));
+            }
+        }
+    }
+
+    private static String text(JsonNode value, String what) throws InvalidPlanException {
+        String text = value.isTextual() ? value.asText() : "";
+        if (text.isBlank() || text.length() > MAX_TEXT || !PlainText.of(text).equals(text)) {
+            throw new InvalidPlanException(what + " must be a line of 1 to " + MAX_TEXT + " characters");
+        }
+        return text;
+    }
+
+    /** Reads a file of a ceremony, all of which are small. */
+    static byte[] bytes(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new IOException(file + ": larger than " + MAX_BYTES + " bytes");
+            }
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.ApiReply;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a key ceremony. The shares exist in plain text only in the memory of this process. */
+@Command(
+        name = "run",
+        description = {
+            "Protect the cluster key with new shares, as described in FILE.",
+            "Encrypts each share to its custodian, waits until all have confirmed that they can decrypt it,"
+                    + " switches the protection, and writes a signed transcript."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  craton-admin ceremony run ceremony.json --dry-run",
+            "  craton-admin ceremony run ceremony.json --out ceremony-2027"
+        })
+final class CeremonyRunCommand extends AdminCommand {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration NODES_TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_MINUTES = 24 * 60;
+
+    @Parameters(paramLabel = "FILE", description = "The plan of the ceremony (JSON).")
+    private Path file = Path.of("");
+
+    @Option(names = "--out", paramLabel = "DIRECTORY", description = "New directory for the shares and the transcript.")
+    private @Nullable Path out;
+
+    @Option(names = "--dry-run", description = "Check the file, the keys and the cluster. Change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "MINUTES",
+            description = "Maximum time to wait for custodians and approvers (default: 60).")
+    private int waitMinutes = 60;
+
+    @Mixin
+    private Confirmation confirmation = new Confirmation();
+
+    private long deadlineNanos;
+
+    @Override
+    public Integer call() throws CliException, InterruptedException {
+        if (out == null && !dryRun) {
+            throw new CliException(ExitCode.USAGE, "specify --out DIRECTORY, or --dry-run");
+        }
+        if (waitMinutes < 1 || waitMinutes > MAX_MINUTES) {
+            throw new CliException(ExitCode.USAGE, "--wait must be between 1 and " + MAX_MINUTES);
+        }
+        CeremonyPlan plan = CeremonyPlan.read(file);
+        AdminClient client = client();
+        try {
+            if (out != null) {
+                CeremonyDirectory.requireEmpty(out);
+            }
+            checkCluster(client, plan);
+            if (dryRun || out == null) {
+                print(document(plan), () -> summary(plan) + "\nThe checks passed. Nothing was changed.\n");
+                return ExitCode.OK;
+            }
+            summary(plan).lines().forEach(this::note);
+            confirmation.require(() -> "This replaces the protection of the cluster key on every node.");
+            return run(client, plan, out);
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, FileErrors.describe(e));
+        } catch (GeneralSecurityException e) {
+            throw new CliException(ExitCode.FAILED, "cannot encrypt a share: " + e.getMessage());
+        }
+    }
+
+    /** Finds what would fail the ceremony after the custodians have done their part. */
+    private static void checkCluster(AdminClient client, CeremonyPlan plan) throws CliException {
+        String cluster = client.call(AdminOperation.CLUSTER_SHOW).path("name").asText();
+        if (!cluster.equals(plan.cluster())) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the ceremony is for cluster " + plan.cluster() + ", but this is " + PlainText.of(cluster));
+        }
+        try (RequestBody body = new RequestBody().put("method", plan.method().word())) {
+            var _ = client.send(AdminOperation.CEREMONY_CHECK, body);
+        }
+    }
+
+    private int run(AdminClient client, CeremonyPlan plan, Path directory)
+            throws CliException, IOException, GeneralSecurityException, InterruptedException {
+        deadlineNanos = System.nanoTime() + Duration.ofMinutes(waitMinutes).toNanos();
+        JsonNode switched;
+        try (ShareSet.Split split =
+                ShareSet.split(plan.threshold(), plan.custodians().size(), NewShares.random()::nextBytes)) {
+            CeremonyDirectory files = new CeremonyDirectory(directory, plan, split);
+            note("Give each custodian their file " + directory.resolve("NAME" + CeremonyDirectory.SHARE)
+                    + ". They run 'craton-admin ceremony confirm', and you put the result into "
+                    + directory.resolve("NAME" + CeremonyDirectory.CONFIRMATION) + ". Waiting...");
+            for (List<String> missing = files.unconfirmed(this::note);
+                    !missing.isEmpty();
+                    missing = files.unconfirmed(this::note)) {
+                pause("no confirmation from " + String.join(", ", missing));
+            }
+            files.writeReport();
+            switched = switchProtection(client, plan, split);
+        }
+        note("The shares are now in use. Waiting for the nodes to rewrite their key files...");
+        return finish(client, switched, directory);
+    }
+
+    private JsonNode switchProtection(AdminClient client, CeremonyPlan plan, ShareSet.Split split)
+            throws CliException, InterruptedException {
+        try (RequestBody body = new RequestBody().put("method", plan.method().word())) {
+            NewShares.addTo(body, split.set(), split.shares());
+            ApiReply reply = client.fetch(AdminOperation.CLUSTER_KEY_PROTECT, body);
+            Optional<String> approval = reply.pendingApproval();
+            if (approval.isEmpty()) {
+                return reply.document();
+            }
+            awaitApproval(client, approval.get());
+            return client.send(AdminOperation.CLUSTER_KEY_PROTECT, body);
+        }
+    }
+
+    private void awaitApproval(AdminClient client, String approval) throws CliException, InterruptedException {
+        note("Other operators must run 'craton-admin approval approve " + approval + "'. Waiting...");
+        while (true) {
+            String state = client.getPatiently(AdminOperation.APPROVAL_SHOW.pathWith(approval))
+                    .path("state")
+                    .asText();
+            switch (state) {
+                case "approved" -> {
+                    return;
+                }
+                case "pending" -> pause("request " + approval + " was not approved");
+                default -> throw abandoned("request " + approval + " is " + state);
+            }
+        }
+    }
+
+    private void pause(String problem) throws CliException, InterruptedException {
+        if (System.nanoTime() - deadlineNanos > 0) {
+            throw abandoned(problem + " within " + waitMinutes + " min");
+        }
+        Thread.sleep(POLL_INTERVAL);
+    }
+
+    private static CliException abandoned(String reason) {
+        return new CliException(
+                ExitCode.FAILED, PlainText.of(reason) + ". Nothing was changed, and the new shares are useless");
+    }
+
+    private int finish(AdminClient client, JsonNode switched, Path directory)
+            throws CliException, InterruptedException {
+        JsonNode protection;
+        Path transcript;
+        try {
+            protection = KeyProtectionCommands.awaitNodes(client, switched, NODES_TIMEOUT);
+            transcript = CeremonyCommands.signTranscript(client, directory);
+        } catch (CliException e) {
+            note("Keep the shares. To get the transcript, run 'craton-admin ceremony transcript " + directory + "'.");
+            throw e;
+        }
+        print(protection, () -> KeyProtectionCommands.text(protection) + "\nWrote " + transcript + ".\n");
+        if (!protection.path("complete").asBoolean()) {
+            note("Not every node has applied the change. Keep the earlier secret until all have.");
+            return ExitCode.FAILED;
+        }
+        return ExitCode.OK;
+    }
+
+    private static String summary(CeremonyPlan plan) {
+        TextTable table = new TextTable("SHARE", "CUSTODIAN", "KEY", "SHA-256 OF THE PUBLIC KEY");
+        int number = 1;
+        for (CeremonyPlan.Custodian custodian : plan.custodians()) {
+            table.row(
+                    String.valueOf(number++),
+                    custodian.name(),
+                    custodian.key().getAlgorithm(),
+                    custodian.fingerprint());
+        }
+        return plan.title() + ": cluster " + plan.cluster() + ", " + plan.threshold() + " of "
+                + plan.custodians().size() + " shares"
+                + (plan.method().usesDevice()
+                        ? ", for recovery from " + plan.method().word()
+                        : "") + "\n\n" + table;
+    }
+
+    private static JsonNode document(CeremonyPlan plan) {
+        ObjectNode document = JsonNodeFactory.instance
+                .objectNode()
+                .put("title", plan.title())
+                .put("cluster", plan.cluster())
+                .put("protection", plan.method().word())
+                .put("threshold", plan.threshold());
+        ArrayNode custodians = document.putArray("custodians");
+        plan.custodians()
+                .forEach(custodian -> custodians
+                        .addObject()
+                        .put("name", custodian.name())
+                        .put("publicKeySha256", custodian.fingerprint()));
+        return document;
+    }
+}

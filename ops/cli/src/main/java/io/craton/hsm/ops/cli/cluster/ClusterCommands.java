@@ -1,0 +1,124 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.certificate.CertificateText;
+import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.program.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code cluster} commands: Raft groups, leadership, certificates and upgrades. */
+@Command(
+        name = "cluster",
+        description = "Show replicas and certificates, transfer leadership, drain nodes, finish upgrades and"
+                + " rotate the cluster key.",
+        subcommands = {
+            ClusterCommands.Status.class,
+            ClusterCommands.Certificates.class,
+            ClientCertificateCommands.ListAll.class,
+            TrafficCommand.class,
+            ClusterCommands.Transfer.class,
+            ClusterCommands.Drain.class,
+            ClusterCommands.Upgrade.class,
+            ClusterKeyCommands.class
+        })
+public final class ClusterCommands {
+    private ClusterCommands() {}
+
+    @Command(
+            name = "status",
+            description = "Show all Raft groups and replicas. Exits with code 4 if there is no quorum.")
+    static final class Status extends AdminCommand {
+        @Override
+        public Integer call() throws CliException {
+            JsonNode cluster = client().call(AdminOperation.CLUSTER_SHOW);
+            print(cluster, () -> ClusterText.details(cluster));
+            return OverviewCommand.exitCode(cluster);
+        }
+    }
+
+    @Command(
+            name = "certificates",
+            description = "Show the certificates that each node presents to other nodes and to operators. Exits"
+                    + " with code 1 if a node rejected new certificate files.")
+    static final class Certificates extends AdminCommand {
+        @Override
+        public Integer call() throws CliException {
+            JsonNode cluster = client().call(AdminOperation.CLUSTER_SHOW);
+            print(CertificateText.document(cluster), () -> CertificateText.table(cluster));
+            return CertificateText.anyRejected(cluster) ? ExitCode.FAILED : ExitCode.OK;
+        }
+    }
+
+    @Command(name = "transfer")
+    static final class Transfer extends OperationCommand {
+        @Parameters(index = "0", paramLabel = "GROUP", description = "Raft group, for example g1 or meta.")
+        private String group = "";
+
+        @Parameters(index = "1", paramLabel = "NODE", description = "The new leader.")
+        private String node = "";
+
+        Transfer() {
+            super(AdminOperation.GROUP_TRANSFER_LEADERSHIP);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            progress("Transferring leadership of " + group + " to " + node + "...");
+            try (RequestBody body = new RequestBody().put("node", node)) {
+                return done(send(body, group), node + " is now the leader of " + group + ".");
+            }
+        }
+    }
+
+    @Command(name = "upgrade")
+    static final class Upgrade extends OperationCommand {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        Upgrade() {
+            super(AdminOperation.CLUSTER_UPGRADE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(
+                    () -> "This cannot be undone: afterwards, nodes cannot go back to the previous version.");
+            progress("Checking the feature level of each node...");
+            JsonNode upgraded = request();
+            return done(
+                    upgraded,
+                    "The cluster is at feature level " + upgraded.path("level").asInt() + ".");
+        }
+    }
+
+    @Command(name = "drain", description = "Move all leadership away from a node, for example before you stop it.")
+    static final class Drain extends AdminCommand {
+        @Parameters(paramLabel = "NODE", description = "Node name.")
+        private String node = "";
+
+        @Option(names = "--off", description = "Allow the node to accept leadership again.")
+        private boolean off;
+
+        @Override
+        public Integer call() throws CliException {
+            progress("Contacting " + node + "...");
+            try (RequestBody body = new RequestBody().put("draining", !off)) {
+                return done(
+                        client().send(AdminOperation.NODE_DRAIN, body, node),
+                        off
+                                ? node + " accepts leadership again."
+                                : node + " is draining: leadership is moving to other nodes.");
+            }
+        }
+    }
+}

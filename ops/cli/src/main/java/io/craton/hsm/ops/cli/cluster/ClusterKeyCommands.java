@@ -1,0 +1,163 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code cluster key} commands, which rotate the cluster key. */
+@Command(
+        name = "key",
+        description = "Show, rotate and protect the cluster key. A rotation has three steps: begin, activate, finish.",
+        subcommands = {
+            ClusterKeyCommands.Status.class,
+            ClusterKeyCommands.Begin.class,
+            ClusterKeyCommands.Activate.class,
+            ClusterKeyCommands.Finish.class,
+            KeyProtectionCommands.Show.class,
+            KeyProtectionCommands.Protect.class
+        })
+final class ClusterKeyCommands {
+    private ClusterKeyCommands() {}
+
+    @Command(
+            name = "status",
+            description = "Show the key IDs, which nodes store and use each key, and how much data is still sealed"
+                    + " with an old key.")
+    static final class Status extends AdminCommand {
+        @Override
+        public Integer call() throws CliException {
+            JsonNode keys = client().call(AdminOperation.CLUSTER_KEY_SHOW);
+            print(
+                    keys,
+                    () -> table(keys)
+                            + (keys.has("waitingFor")
+                                    ? "\n"
+                                            + PlainText.of(
+                                                    keys.path("waitingFor").asText()) + "\n"
+                                    : ""));
+            return ExitCode.OK;
+        }
+    }
+
+    private static String table(JsonNode keys) {
+        TextTable table = new TextTable("KEY", "STATE", "STORED BY", "USED EXCLUSIVELY BY");
+        for (JsonNode key : keys.path("keys")) {
+            String id = key.path("id").asText();
+            boolean added = key.has("storedBy");
+            table.row(
+                    id,
+                    state(keys, id),
+                    added ? ClusterText.joined(key.path("storedBy")) : "all",
+                    added ? ClusterText.joined(key.path("usedBy")) : "");
+        }
+        return keys.path("left").isEmpty() ? table.toString() : table + "\n" + remaining(keys.path("left"));
+    }
+
+    private static String remaining(JsonNode remaining) {
+        TextTable table = new TextTable("OLD KEY IN USE ON", "GROUP", "RECORDS", "SNAPSHOTS", "LOG ENTRIES");
+        for (JsonNode replica : remaining) {
+            table.row(
+                    replica.path("node").asText(),
+                    replica.path("group").asText(),
+                    replica.path("records").asText(),
+                    replica.path("snapshots").asText(),
+                    replica.path("logEntries").asText());
+        }
+        return table.toString();
+    }
+
+    private static String state(JsonNode keys, String id) {
+        if (id.equals(keys.path("active").asText())) {
+            return "active";
+        }
+        return id.equals(keys.path("coming").asText()) ? "pending" : "old";
+    }
+
+    @Command(name = "begin")
+    static final class Begin extends OperationCommand {
+        Begin() {
+            super(AdminOperation.CLUSTER_KEY_BEGIN);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            progress("Generating key...");
+            JsonNode keys = request();
+            return done(keys, "Key " + keys.path("coming").asText() + " is being distributed to all nodes.");
+        }
+    }
+
+    @Command(name = "activate")
+    static final class Activate extends OperationCommand {
+        Activate() {
+            super(AdminOperation.CLUSTER_KEY_ACTIVATE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            progress("Checking that all nodes have the key...");
+            JsonNode keys = request();
+            return done(
+                    keys,
+                    "All nodes now seal data with key " + keys.path("active").asText() + ".");
+        }
+    }
+
+    @Command(
+            name = "finish",
+            description = {
+                "Wait until no data depends on the old cluster keys, then delete them.",
+                "In a small cluster, this takes about two minutes after 'activate'."
+            })
+    static final class Finish extends AdminCommand {
+        private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+        @Option(names = "--wait", paramLabel = "SECONDS", description = "Maximum time to wait (default: 600).")
+        private int waitSeconds = 600;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws CliException, InterruptedException {
+            AdminClient client = client();
+            confirmation.require(
+                    () ->
+                            "This deletes the old cluster keys from all nodes. Older backups can then be restored only with a copy of the old key file.");
+            awaitResealing(client);
+            JsonNode keys = client.call(AdminOperation.CLUSTER_KEY_FINISH);
+            return done(keys, "Key " + keys.path("active").asText() + " is now the only cluster key.");
+        }
+
+        /** When the time is up, the refusal of the request says what is left. */
+        private void awaitResealing(AdminClient client) throws CliException, InterruptedException {
+            long deadline = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+            String reported = "";
+            while (System.nanoTime() - deadline < 0) {
+                String waiting = client.call(AdminOperation.CLUSTER_KEY_SHOW)
+                        .path("waitingFor")
+                        .asText();
+                if (waiting.isEmpty()) {
+                    return;
+                }
+                if (!waiting.equals(reported)) {
+                    note(waiting + " Waiting...");
+                    reported = waiting;
+                }
+                Thread.sleep(POLL_INTERVAL);
+            }
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.keyring.ProtectionMethod;
+import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that show and switch the protection of the cluster key files. */
+final class KeyProtectionCommands {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private KeyProtectionCommands() {}
+
+    @Command(name = "protection")
+    static final class Show extends OperationCommand {
+        Show() {
+            super(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode protection = request();
+            print(protection, () -> text(protection));
+            return ExitCode.OK;
+        }
+    }
+
+    static String text(JsonNode protection) {
+        TextTable table = new TextTable("NODE", "KEY FILE", "PLAIN COPY", "STATE");
+        for (JsonNode node : protection.path("nodes")) {
+            table.row(
+                    node.path("node").asText(),
+                    node.path("method").asText(),
+                    node.path("plainCopy").asBoolean() ? "yes" : "no",
+                    (node.path("sealed").asBoolean() ? "sealed, " : "") + state(node));
+        }
+        String heading = "Protection: " + protection.path("method").asText()
+                + (protection.has("recovery")
+                        ? ", recovery with " + protection.path("recovery").asText()
+                        : "")
+                + (protection.has("shareSet")
+                        ? " (" + protection.path("threshold").asText() + " of "
+                                + protection.path("shares").asText() + ", set "
+                                + protection.path("shareSet").asText() + ")"
+                        : "");
+        return PlainText.of(heading) + "\n\n" + table;
+    }
+
+    private static String state(JsonNode node) {
+        if (node.has("problem")) {
+            return "switch failed: " + node.path("problem").asText();
+        }
+        return node.path("current").asBoolean() ? "up to date" : "switch pending";
+    }
+
+    /** Waits until every node has applied the switch or has failed, and returns the last status. */
+    static JsonNode awaitNodes(AdminClient client, JsonNode switched, Duration timeout)
+            throws CliException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        JsonNode protection = switched;
+        while (System.nanoTime() - deadline < 0
+                && protection
+                        .path("nodes")
+                        .valueStream()
+                        .anyMatch(node -> !node.path("current").asBoolean() && !node.has("problem"))) {
+            Thread.sleep(POLL_INTERVAL);
+            protection = client.call(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW);
+        }
+        return protection;
+    }
+
+    @Command(
+            name = "protect",
+            description = {
+                "Change how the nodes protect their cluster key files. The cluster keeps serving.",
+                "Once the key is protected, another operator must approve each change.",
+                "A TPM or a PKCS#11 module also needs a passphrase or shares, for recovery when the device is lost."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  craton-admin cluster key protect passphrase",
+                "  craton-admin cluster key protect shares --threshold 2 --shares 3 --share-directory shares",
+                "  craton-admin cluster key protect tpm --passphrase-file recovery.txt",
+                "",
+                "The exit code is 1 if a node has not applied the change in time. It does so later."
+            })
+    static final class Protect extends AdminCommand {
+        @Parameters(paramLabel = "METHOD", description = "file, passphrase, shares, tpm or pkcs11.")
+        private String methodWord = "";
+
+        @Option(
+                names = "--passphrase-file",
+                paramLabel = "FILE",
+                description = "Read the new passphrase" + SecretSource.HELP)
+        private @Nullable String passphraseFile;
+
+        @Option(
+                names = "--share-directory",
+                paramLabel = "DIRECTORY",
+                description = "Where to write the new shares. If it has a set of shares already, this set is used.")
+        private @Nullable Path shareDirectory;
+
+        @Option(names = "--shares", paramLabel = "N", description = "Number of shares to create (default: 5).")
+        private @Nullable Integer shares;
+
+        @Option(names = "--threshold", paramLabel = "M", description = "Number of shares that unseal (default: 3).")
+        private @Nullable Integer threshold;
+
+        @Option(
+                names = "--wait",
+                paramLabel = "SECONDS",
+                description = "Maximum time to wait for the nodes (default: 30).")
+        private int waitSeconds = 30;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws CliException, InterruptedException {
+            ProtectionMethod method = method();
+            AdminClient client = client();
+            confirmation.require(() -> consequence(method));
+            JsonNode switched;
+            try (RequestBody body = new RequestBody().put("method", method.word())) {
+                addSecret(method, body);
+                switched = client.send(AdminOperation.CLUSTER_KEY_PROTECT, body);
+            }
+            progress("Waiting for the nodes to rewrite their key files...");
+            JsonNode protection = awaitNodes(client, switched, Duration.ofSeconds(waitSeconds));
+            print(protection, () -> text(protection));
+            advise(method, protection.path("complete").asBoolean());
+            return protection.path("complete").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
+        }
+
+        private ProtectionMethod method() throws CliException {
+            ProtectionMethod method = ProtectionMethod.named(methodWord)
+                    .orElseThrow(() -> usage("METHOD must be file, passphrase, shares, tpm or pkcs11"));
+            if (shareDirectory == null && (method == ProtectionMethod.SHARES || shares != null || threshold != null)) {
+                throw usage("shares need --share-directory");
+            }
+            if (shareDirectory != null && method != ProtectionMethod.SHARES && !method.usesDevice()) {
+                throw usage("the method " + method.word() + " takes no shares");
+            }
+            if (passphraseFile != null && (shareDirectory != null || method == ProtectionMethod.FILE)) {
+                throw usage("--passphrase-file cannot be used with shares or with the method file");
+            }
+            return method;
+        }
+
+        private static CliException usage(String message) {
+            return new CliException(ExitCode.USAGE, message);
+        }
+
+        private static String consequence(ProtectionMethod method) {
+            return switch (method) {
+                case FILE -> "This stores the cluster key in plain text on every node.";
+                case PASSPHRASE, SHARES ->
+                    "Nodes will start sealed. If the secret is lost and all nodes stop, all keys are lost.";
+                case TPM, PKCS11 ->
+                    "Nodes will need their device to start. Without it, only the recovery secret opens their data.";
+            };
+        }
+
+        private void addSecret(ProtectionMethod method, RequestBody body) throws CliException {
+            if (shareDirectory != null) {
+                ShareDirectory directory = new ShareDirectory(shareDirectory);
+                if (!directory.exists()) {
+                    directory.create(Objects.requireNonNullElse(threshold, 3), Objects.requireNonNullElse(shares, 5));
+                }
+                ShareSet set = directory.set();
+                if ((threshold != null && threshold != set.threshold()) || (shares != null && shares != set.count())) {
+                    throw usage(shareDirectory + " has a set with other numbers; use an empty directory for a new set");
+                }
+                directory.addTo(body);
+            } else if (method != ProtectionMethod.FILE) {
+                char[] passphrase = SecretSource.readNew(
+                        passphraseFile,
+                        method.usesDevice() ? "Recovery passphrase" : "New passphrase",
+                        "--passphrase-file");
+                body.secret("passphrase", passphrase);
+                Arrays.fill(passphrase, '\0');
+            }
+        }
+
+        private void advise(ProtectionMethod method, boolean isComplete) {
+            if (!isComplete) {
+                note("The protection was changed, but not every node has applied it. Such a node keeps its earlier"
+                        + " key file and tries again by itself, so keep the earlier secret until then.");
+            }
+            if (shareDirectory != null) {
+                note("Give each share in " + shareDirectory + " to its holder, and then delete it there.");
+            }
+            if (method != ProtectionMethod.FILE) {
+                note("Earlier copies of the key file stay valid until you replace the key ('cluster key begin')."
+                        + " Keep a copy of the new key file with your backups.");
+            }
+        }
+    }
+}

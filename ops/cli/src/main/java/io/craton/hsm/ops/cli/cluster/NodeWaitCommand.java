@@ -1,0 +1,72 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.NodeCondition;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.program.ExitCode;
+import java.time.Duration;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code node wait}. */
+@Command(
+        name = "wait",
+        description = {
+            "Wait until a node is serving, is drained, or is safe to stop.",
+            "The command keeps waiting while nodes restart. It exits with 0 when the condition is met, with 1 if it"
+                    + " is not met in time or cannot be met, and with 4 if no node answers in time."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  craton-admin node wait n1 --for safe-to-stop",
+            "  craton-admin node wait n1 --for drained",
+            "  craton-admin node wait n1 --timeout 600"
+        })
+final class NodeWaitCommand extends AdminCommand {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    @Parameters(paramLabel = "NAME", description = "Node name.")
+    private String name = "";
+
+    @Option(
+            names = "--for",
+            paramLabel = "CONDITION",
+            description = {
+                "serving (default): it serves applications, has caught up and is not draining.",
+                "drained: it is draining and leads no group.",
+                "safe-to-stop: every group has a serving majority without it."
+            })
+    private String wanted = "serving";
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "How long to wait (default: 300). With 0, check once.")
+    private int timeoutSeconds = 300;
+
+    @Override
+    public Integer call() throws CliException {
+        NodeCondition condition = condition();
+        if (timeoutSeconds < 0) {
+            throw new CliException(ExitCode.USAGE, "--timeout must not be negative");
+        }
+        AdminClient client = client();
+        NodeWait wait = new NodeWait(name, condition, Duration.ofSeconds(timeoutSeconds), POLL_INTERVAL);
+        JsonNode cluster = wait.await(() -> client.call(AdminOperation.CLUSTER_SHOW), this::progress);
+        return done(cluster, name + " is " + wait.goal() + ".");
+    }
+
+    private NodeCondition condition() throws CliException {
+        for (NodeCondition condition : NodeCondition.values()) {
+            if (condition.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(wanted)) {
+                return condition;
+            }
+        }
+        throw new CliException(ExitCode.USAGE, "--for must be serving, drained or safe-to-stop");
+    }
+}

@@ -1,0 +1,99 @@
+package io.craton.hsm.ops.cli.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionReport;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code support-bundle} command. */
+@Command(
+        name = "support-bundle",
+        description = {
+            "Collect diagnostics from all nodes into a ZIP file that contains no secrets.",
+            "Asks every node in --endpoint for its status, alerts, self-tests, certificates, metrics, settings,"
+                    + " recent log and threads. Works without a quorum. If a node does not answer, the file says why.",
+            "The file contains host names, addresses and the names of operators, applications and tokens. Review it"
+                    + " before you share it.",
+            "",
+            "Example: craton-admin support-bundle outage.zip"
+        })
+public final class SupportBundleCommand extends AdminCommand {
+    /** Several nodes are asked at once, so that the timeouts of nodes that are down do not add up. */
+    private static final int CONCURRENT_NODES = 4;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "File to create (default: craton-support-TIME.zip in the current directory).")
+    private @Nullable Path file;
+
+    @Override
+    public Integer call() throws CliException {
+        Path target = file == null ? defaultFile() : file;
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new CliException(ExitCode.USAGE, target + " already exists; specify another file");
+        }
+        ConnectionSettings settings = options().connection();
+        Optional<String> token = signInToken(settings);
+        BundleManifest manifest = new BundleManifest();
+        try {
+            PrivateFile.replace(target, out -> collect(settings, token, manifest, out));
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot write " + target + ": " + FileErrors.reason(e));
+        }
+        ObjectNode document = manifest.document().put("file", target.toString());
+        print(document, () -> manifest.summary() + PlainText.of("Created " + target + ".") + System.lineSeparator());
+        return ExitCode.OK;
+    }
+
+    private static Path defaultFile() {
+        DateTimeFormatter time =
+                DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+        return Path.of("craton-support-" + time.format(Instant.now()) + ".zip");
+    }
+
+    private void collect(ConnectionSettings settings, Optional<String> token, BundleManifest manifest, OutputStream out)
+            throws IOException {
+        List<String> endpoints = settings.endpoints().stream().distinct().toList();
+        progress("Collecting diagnostics from " + String.join(", ", endpoints) + "...");
+        BundleArchive archive = new BundleArchive(out);
+        archive.add("client.txt", ConnectionReport.ofClient(settings, token.isPresent()));
+        try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT_NODES)) {
+            List<CompletableFuture<NodeCollector.Result>> results = endpoints.stream()
+                    .map(endpoint -> new NodeCollector(settings.only(endpoint), token, archive))
+                    .map(collector -> CompletableFuture.supplyAsync(collector::collect, threads))
+                    .toList();
+            results.forEach(result -> manifest.add(result.join()));
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException unwritable) {
+                throw unwritable.getCause();
+            }
+            throw e;
+        }
+        archive.add("manifest.json", manifest.document().toPrettyString() + "\n");
+        archive.finish();
+    }
+}

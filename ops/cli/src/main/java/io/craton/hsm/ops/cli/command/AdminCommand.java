@@ -1,0 +1,124 @@
+package io.craton.hsm.ops.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.SavedSignIn;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Base class of all commands: creates API clients from the options and prints results. */
+public abstract class AdminCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    public final GlobalOptions options() {
+        return (GlobalOptions) spec.root().userObject();
+    }
+
+    public final AdminClient client() throws CliException {
+        return client(options().connection());
+    }
+
+    /** One client per configured endpoint, for commands that address every node. */
+    public final List<AdminClient> clients() throws CliException {
+        ConnectionSettings all = options().connection();
+        List<AdminClient> clients = new ArrayList<>();
+        for (String endpoint : all.endpoints()) {
+            clients.add(client(all.only(endpoint)));
+        }
+        return clients;
+    }
+
+    /** The saved sign-in. One that was made with a certificate is used only with a certificate, and vice versa. */
+    public final Optional<String> signInToken(ConnectionSettings settings) throws CliException {
+        return options()
+                .savedSignIn()
+                .read()
+                .filter(saved -> saved.withCertificate() == settings.key().isPresent())
+                .map(SavedSignIn.Token::token);
+    }
+
+    private AdminClient client(ConnectionSettings settings) throws CliException {
+        Optional<String> token = signInToken(settings);
+        if (settings.key().isEmpty() && token.isEmpty()) {
+            throw new CliException(
+                    ExitCode.DENIED,
+                    "not signed in: run 'craton-admin login' with --name NAME or --device, or specify"
+                            + " --certificate and --private-key");
+        }
+        return new AdminClient(settings, token);
+    }
+
+    /** Prints the API response as JSON or YAML, or {@code table} in the table format. */
+    public final void print(JsonNode document, Supplier<String> table) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(
+                switch (options().output()) {
+                    case table -> table.get();
+                    case json -> document.toPrettyString() + System.lineSeparator();
+                    case yaml -> YamlText.of(document);
+                });
+        out.flush();
+    }
+
+    /** Prints a line of ASCII without copying it into a string, and wipes it. Returns the exit code. */
+    public final int printSecret(byte[] line) {
+        PrintWriter out = spec.commandLine().getOut();
+        for (byte character : line) {
+            out.write(character);
+        }
+        Arrays.fill(line, (byte) 0);
+        out.println();
+        return out.checkError() ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    /** Reports a successful change and returns the exit code. */
+    public final int done(JsonNode document, String sentence) {
+        print(document, () -> PlainText.of(sentence) + System.lineSeparator());
+        return ExitCode.OK;
+    }
+
+    /** Prints a progress message, but only if standard error is a terminal. */
+    public final void progress(String sentence) {
+        if (isTerminal()) {
+            note(sentence);
+        }
+    }
+
+    public final void note(String sentence) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(PlainText.of(sentence));
+        err.flush();
+    }
+
+    private static boolean isTerminal() {
+        try {
+            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/2")).toString();
+            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** URL-encodes a path segment or query value. */
+    public static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+}

@@ -1,0 +1,73 @@
+package io.craton.hsm.ops.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Saves a backup file that the API returns in parts. */
+public final class BackupDownload {
+    private BackupDownload() {}
+
+    /** Call before anything is requested from the node. */
+    public static void requireNew(Path file) throws CliException {
+        Path directory = file.toAbsolutePath().resolveSibling(".").normalize();
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new CliException(ExitCode.USAGE, file + " already exists");
+        }
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+            throw new CliException(ExitCode.USAGE, "cannot write to the directory " + directory);
+        }
+    }
+
+    /**
+     * Writes the file completely or not at all, with mode 0600. Returns its size.
+     *
+     * @param sha256 the digest that the file must have, in hexadecimal, if it is known
+     */
+    public static long save(
+            AdminClient client, AdminOperation operation, String name, Path file, Optional<String> sha256)
+            throws CliException {
+        try {
+            PrivateFile.replace(file, out -> {
+                MessageDigest digest = Sha256.newDigest();
+                long offset = 0;
+                JsonNode part;
+                do {
+                    try (RequestBody body = new RequestBody().put("offset", offset)) {
+                        part = client.send(operation, body, name);
+                    } catch (CliException e) {
+                        throw new IOException(e);
+                    }
+                    byte[] bytes = Base64.getDecoder().decode(part.path("data").asText());
+                    out.write(bytes);
+                    digest.update(bytes);
+                    offset += bytes.length;
+                } while (!part.path("last").asBoolean(true));
+                if (sha256.isPresent() && !sha256.get().equals(HexFormat.of().formatHex(digest.digest()))) {
+                    throw new IOException(new CliException(
+                            ExitCode.FAILED,
+                            "the backup was damaged on the node's disk; make a new one on another node (--endpoint)"));
+                }
+            });
+            return Files.size(file);
+        } catch (IOException e) {
+            throw e.getCause() instanceof CliException cause
+                    ? cause
+                    : new CliException(ExitCode.FAILED, "cannot write " + file + ": " + FileErrors.reason(e));
+        }
+    }
+}

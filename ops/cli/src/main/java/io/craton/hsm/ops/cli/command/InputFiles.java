@@ -1,0 +1,98 @@
+package io.craton.hsm.ops.cli.command;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.formats.file.FileDigest;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the files that commands take. They must not contain secrets. */
+public final class InputFiles {
+    /** Every such file fits into a request. */
+    private static final int MAX_BYTES = 40 * 1024;
+
+    /** Bundles of CAs can be large. */
+    private static final int MAX_CERTIFICATE_BYTES = 1024 * 1024;
+
+    private InputFiles() {}
+
+    public static String text(Path file) throws CliException {
+        return text(file, MAX_BYTES);
+    }
+
+    private static String text(Path file, int maxBytes) throws CliException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw new CliException(ExitCode.USAGE, file + " must not be larger than " + maxBytes + " bytes");
+            }
+            return new String(bytes, StandardCharsets.US_ASCII);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    /** Returns at least one certificate, and nothing else that the file contains. */
+    public static List<X509Certificate> certificates(Path file) throws CliException {
+        try {
+            List<X509Certificate> certificates = CertificatesPem.read(text(file, MAX_CERTIFICATE_BYTES));
+            if (!certificates.isEmpty()) {
+                return certificates;
+            }
+        } catch (IllegalArgumentException e) {
+            // Reported below.
+        }
+        throw new CliException(ExitCode.USAGE, file + " does not consist of certificates in PEM");
+    }
+
+    /** The SubjectPublicKeyInfo of a public key, a certificate request or a certificate. */
+    public static Octets publicKey(Path file) throws CliException {
+        String text = text(file);
+        Optional<byte[]> key = PemText.read("PUBLIC KEY", text);
+        Optional<byte[]> request =
+                PemText.read("CERTIFICATE REQUEST", text).or(() -> PemText.read("NEW CERTIFICATE REQUEST", text));
+        if (key.isPresent() || request.isEmpty()) {
+            if (key.isEmpty() && !text.contains("-----BEGIN CERTIFICATE-----")) {
+                throw new CliException(
+                        ExitCode.USAGE, file + " contains no public key, certificate request or certificate in PEM");
+            }
+            return Octets.wrap(
+                    key.isPresent()
+                            ? key.get()
+                            : certificates(file).getFirst().getPublicKey().getEncoded());
+        }
+        try {
+            Der.Reader fields =
+                    new Der.Reader(request.get()).enter(Der.SEQUENCE).enter(Der.SEQUENCE);
+            fields.unsigned();
+            fields.enter(Der.SEQUENCE);
+            return fields.whole(Der.SEQUENCE);
+        } catch (Der.MalformedException e) {
+            throw new CliException(ExitCode.USAGE, file + " contains a malformed certificate request");
+        }
+    }
+
+    /** The SHA-256 of a file of any size, in hexadecimal. */
+    public static String digest(Path file) throws CliException {
+        try {
+            return FileDigest.sha256(file);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private static CliException unreadable(Path file, IOException failure) {
+        return new CliException(ExitCode.USAGE, "cannot read " + file + ": " + FileErrors.reason(failure));
+    }
+}

@@ -1,0 +1,31 @@
+package io.craton.hsm.ops.cli.command;
+
+import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the nodes' public keys in the format that {@code audit keys} prints. */
+public final class NodeKeys {
+    private NodeKeys() {}
+
+    /** Returns at least one key. */
+    public static List<NoteKey> read(Path file) throws IOException, CliException {
+        List<NoteKey> keys = new ArrayList<>();
+        for (String line : Files.readAllLines(file)) {
+            if (!line.isBlank()) {
+                keys.add(NoteKey.parse(line.strip())
+                        .orElseThrow(() ->
+                                new CliException(ExitCode.USAGE, file + " contains a line that is not a public key")));
+            }
+        }
+        if (keys.isEmpty()) {
+            throw new CliException(ExitCode.USAGE, file + " contains no keys");
+        }
+        return keys;
+    }
+}

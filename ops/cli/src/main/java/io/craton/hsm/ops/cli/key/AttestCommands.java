@@ -1,0 +1,230 @@
+package io.craton.hsm.ops.cli.key;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.formats.statement.AttestationKeys;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.InputFiles;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.cli.command.TokenLogin;
+import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The cluster's attestation key, and the statements that it signs. */
+@Command(
+        name = "attest",
+        description = "Set up the attestation key, and verify statements about keys.",
+        subcommands = {
+            AttestCommands.Status.class,
+            AttestCommands.Csr.class,
+            AttestCommands.Certify.class,
+            AttestCommands.Authority.class,
+            AttestVerifyCommand.class
+        })
+public final class AttestCommands {
+    private static final String NO_KEY = "the cluster has no attestation key; see 'craton-admin attest certify --help'";
+
+    private AttestCommands() {}
+
+    private static String text(JsonNode status) {
+        TextTable table = new TextTable("KEY", "FINGERPRINT", "SUBJECT", "ISSUER", "EXPIRES");
+        JsonNode active = status.path("active");
+        if (active.isObject()) {
+            table.row(
+                    active.path("expired").asBoolean() ? "expired" : "active",
+                    active.path("fingerprint").asText(),
+                    active.path("subject").asText(),
+                    active.path("issuer").asText(),
+                    active.path("expires").asText());
+        }
+        if (status.has("pending")) {
+            table.row("pending", status.path("pending").asText(), "", "", "");
+        }
+        return table.toString();
+    }
+
+    @Command(
+            name = "status",
+            description = {"Show the attestation key and its certificate.", "", "Example: craton-admin attest status"})
+    static final class Status extends AdminCommand {
+        @Override
+        public Integer call() throws CliException {
+            JsonNode status = client().call(AdminOperation.ATTESTATION_KEY_SHOW);
+            print(status, () -> status.isEmpty() ? "" : text(status));
+            if (!status.has("active")) {
+                note("The cluster has no attestation key. See 'craton-admin attest certify --help'.");
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "ca",
+            description = {
+                "Print the root certificate that verifiers need, as PEM.",
+                "",
+                "Example: craton-admin attest ca > attestation-ca.pem"
+            })
+    static final class Authority extends AdminCommand {
+        @Override
+        public Integer call() throws CliException {
+            JsonNode active = client().call(AdminOperation.ATTESTATION_KEY_SHOW).path("active");
+            if (!active.isObject()) {
+                throw new CliException(ExitCode.FAILED, NO_KEY);
+            }
+            print(active, () -> active.path("root").asText());
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "csr",
+            description = {
+                "Generate the next attestation key, and print its certificate request as PEM.",
+                "The current key stays in use until 'attest certify'. If a key is waiting already, the request is for that key.",
+                "",
+                "Example: craton-admin attest csr > attestation.csr"
+            })
+    static final class Csr extends AdminCommand {
+        @Option(
+                names = "--subject",
+                paramLabel = "NAME",
+                description = "Distinguished name (default: CN=CLUSTER attestation).")
+        private @Nullable String subject;
+
+        @Override
+        public Integer call() throws CliException {
+            try (RequestBody body = new RequestBody()) {
+                Optional.ofNullable(subject).ifPresent(it -> body.put("subject", it));
+                JsonNode request = client().send(AdminOperation.ATTESTATION_KEY_CSR, body);
+                print(request, () -> request.path("csr").asText());
+                return ExitCode.OK;
+            }
+        }
+    }
+
+    @Command(
+            name = "certify",
+            description = {
+                "Install the certificate for the request of 'attest csr'. Its key then signs all statements, and the previous key is deleted.",
+                "",
+                "Example: craton-admin attest certify attestation.pem ca.pem",
+                "Example: craton-admin attest certify --self-signed"
+            })
+    static final class Certify extends AdminCommand {
+        @Parameters(
+                paramLabel = "FILE",
+                description = "PEM files with the certificate and then its CAs, up to the root.")
+        private List<Path> files = new ArrayList<>();
+
+        @Option(
+                names = "--self-signed",
+                description = "Use no CA: generate a key with a self-signed certificate for ten years.")
+        private boolean selfSigned;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws CliException {
+            if (files.isEmpty() != selfSigned) {
+                throw new CliException(ExitCode.USAGE, "specify either the certificate files or --self-signed");
+            }
+            List<X509Certificate> chain = new ArrayList<>();
+            for (Path file : files) {
+                chain.addAll(InputFiles.certificates(file));
+            }
+            String pem = CertificatesPem.write(chain);
+            if (pem.length() > AttestationKeys.MAX_CHAIN_CHARS) {
+                throw new CliException(
+                        ExitCode.USAGE, "the chain must not exceed " + AttestationKeys.MAX_CHAIN_CHARS + " characters");
+            }
+            AdminClient client = client();
+            if (selfSigned && client.call(AdminOperation.ATTESTATION_KEY_SHOW).has("active")) {
+                confirmation.require(
+                        () ->
+                                "This deletes the current attestation key. Verifiers need the new certificate for new statements.");
+            }
+            try (RequestBody body = new RequestBody().put("selfSigned", selfSigned)) {
+                JsonNode status =
+                        client.send(AdminOperation.ATTESTATION_KEY_CERTIFY, selfSigned ? body : body.put("chain", pem));
+                print(status, () -> text(status));
+                return ExitCode.OK;
+            }
+        }
+    }
+
+    /** A subcommand of {@code key} that prints a statement. */
+    abstract static class OfKey extends AdminCommand {
+        private final AdminOperation operation;
+
+        @Mixin
+        private TokenLogin login = new TokenLogin();
+
+        @Mixin
+        private KeySelection key = new KeySelection();
+
+        @Option(
+                names = "--nonce",
+                paramLabel = "TEXT",
+                description = "The verifier's nonce: 8 to 256 ASCII characters without spaces.")
+        private @Nullable String nonce;
+
+        OfKey(AdminOperation operation) {
+            this.operation = operation;
+        }
+
+        @Override
+        public final Integer call() throws CliException {
+            key.check();
+            return login.within(client(), (client, session) -> {
+                try (RequestBody body = new RequestBody()) {
+                    Optional.ofNullable(nonce).ifPresent(it -> body.put("nonce", it));
+                    JsonNode signed = client.send(operation, body, session, key.handle(client, session));
+                    print(signed, () -> signed.path("statement").asText());
+                    return ExitCode.OK;
+                }
+            });
+        }
+    }
+
+    @Command(
+            name = "attest",
+            description = {
+                "Print a signed statement about the origin and protection of a key, as PEM.",
+                "",
+                "Example: craton-admin key attest --token payments signing --nonce 5f0c27d1 > statement.pem"
+            })
+    static final class Attest extends OfKey {
+        Attest() {
+            super(AdminOperation.KEY_ATTEST);
+        }
+    }
+
+    @Command(
+            name = "usage-statement",
+            description = {
+                "Print a signed statement with the usage limits and counters of a key, as PEM.",
+                "",
+                "Example: craton-admin key usage-statement --token payments signing --nonce 5f0c27d1 > usage.pem"
+            })
+    static final class UsageStatement extends OfKey {
+        UsageStatement() {
+            super(AdminOperation.KEY_USAGE_STATEMENT);
+        }
+    }
+}

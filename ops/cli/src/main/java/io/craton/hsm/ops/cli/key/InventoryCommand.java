@@ -1,0 +1,145 @@
+package io.craton.hsm.ops.cli.key;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.formats.inventory.Cbom;
+import io.craton.hsm.formats.inventory.InventoryReport;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.cli.command.TokenLogin;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists every key of the cluster, and checks it against policies. */
+@Command(
+        name = "inventory",
+        description = {
+            "List the keys of all tokens, and check them against policies.",
+            "Private keys are described while any application is logged in to their token. For another token, give --token and --pin-file.",
+            "",
+            "Example: craton-admin key inventory --policy nist,post-quantum --fail-on violation",
+            "Example: craton-admin key inventory --cbom > cbom.json"
+        })
+final class InventoryCommand extends AdminCommand {
+
+    /** The least severe finding that fails the command. */
+    enum Severity {
+        warning,
+        violation
+    }
+
+    @Mixin
+    private TokenLogin login = new TokenLogin();
+
+    @Option(
+            names = "--policy",
+            paramLabel = "POLICY",
+            split = ",",
+            description =
+                    "nist, post-quantum, cnsa-2, age or unused, or several with commas (default: all but cnsa-2).")
+    private List<String> policies = new ArrayList<>();
+
+    @Option(names = "--max-age-days", paramLabel = "N", description = "The limit of the policy 'age' (default: 730).")
+    private @Nullable Integer maxAgeDays;
+
+    @Option(names = "--unused-days", paramLabel = "N", description = "The limit of the policy 'unused' (default: 90).")
+    private @Nullable Integer unusedDays;
+
+    @Option(names = "--cbom", description = "Print a cryptographic bill of materials in CycloneDX 1.6 JSON.")
+    private boolean asCbom;
+
+    @Option(
+            names = "--fail-on",
+            paramLabel = "SEVERITY",
+            description =
+                    "warning or violation. Exit with 10 if a key has such a finding or a worse one, and with 4 if some keys could not be checked.")
+    private @Nullable Severity failOn;
+
+    @Override
+    public Integer call() throws CliException {
+        return login.hasPinFile() ? login.within(client(), (client, _) -> report(client)) : report(client());
+    }
+
+    private int report(AdminClient client) throws CliException {
+        StringJoiner query = new StringJoiner("&", AdminOperation.KEY_INVENTORY.pathWith() + "?", "").add("limit=1000");
+        ObjectCommands.Search.add(query, "slot", login.isGiven() ? Integer.toString(login.slot(client)) : null);
+        ObjectCommands.Search.add(query, "policies", policies.isEmpty() ? null : String.join(",", policies));
+        ObjectCommands.Search.add(query, "maxAgeDays", maxAgeDays == null ? null : maxAgeDays.toString());
+        ObjectCommands.Search.add(query, "unusedDays", unusedDays == null ? null : unusedDays.toString());
+        InventoryReport report = new InventoryReport(client.get(query.toString()));
+        while (report.next().isPresent()) {
+            report.add(client.get(query + "&cursor=" + encoded(report.next().get())));
+        }
+        if (asCbom) {
+            JsonNode bom = Cbom.of(report);
+            print(bom, () -> bom.toPrettyString() + System.lineSeparator());
+        } else {
+            print(report.document(), () -> keys(report) + System.lineSeparator() + findings(report));
+        }
+        report.gaps().forEach(this::note);
+        if (report.document().path("keys").findValuesAsText("kind").contains("locked")) {
+            note("To check the locked keys of a token, add --token LABEL --pin-file FILE.");
+        }
+        return exitCode(report);
+    }
+
+    private int exitCode(InventoryReport report) {
+        if (failOn == null) {
+            return ExitCode.OK;
+        }
+        if (report.hasFinding("violation") || failOn == Severity.warning && report.hasFinding("warning")) {
+            return ExitCode.POLICY_FINDING;
+        }
+        return report.gaps().isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    }
+
+    private static String keys(InventoryReport report) {
+        TextTable table = new TextTable(
+                "TOKEN",
+                "HANDLE",
+                "LABEL",
+                "KIND",
+                "ALGORITHM",
+                "SIZE",
+                "STATE",
+                "AGE (DAYS)",
+                "LAST USED",
+                "FINDINGS");
+        report.keys()
+                .forEach(key -> table.row(KeyText.texts(
+                        key,
+                        "token",
+                        "key",
+                        "label",
+                        "kind",
+                        "algorithm",
+                        "size",
+                        "state",
+                        "ageDays",
+                        "lastUsedAt",
+                        "findings")));
+        return table.toString();
+    }
+
+    private static String findings(InventoryReport report) {
+        List<JsonNode> broken =
+                report.rules().stream().filter(rule -> report.count(rule) > 0).toList();
+        TextTable table = new TextTable("FINDING", "KEYS", "SEVERITY", "ALLOWED UNTIL", "MEANING", "SOURCE");
+        broken.forEach(rule -> table.row(
+                rule.path("rule").asText(),
+                Long.toString(report.count(rule)),
+                rule.path("severity").asText(),
+                rule.path("lastDay").asText(),
+                rule.path("description").asText(),
+                rule.path("source").asText()));
+        return broken.isEmpty() ? "No findings." + System.lineSeparator() : table.toString();
+    }
+}

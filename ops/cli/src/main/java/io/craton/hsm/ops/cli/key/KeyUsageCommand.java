@@ -1,0 +1,138 @@
+package io.craton.hsm.ops.cli.key;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.formats.query.KeyQuery;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.command.PeriodOptions;
+import io.craton.hsm.ops.cli.command.QueryText;
+import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code key usage}. */
+@Command(
+        name = "usage",
+        description = {
+            "Show who used a key, from the audit logs of all nodes. The default period is the last 30 days. Renamed"
+                    + " and destroyed keys are included. No PIN is needed.",
+            "Exits with code " + ExitCode.UNAVAILABLE + " if a node did not answer, and with code " + ExitCode.FAILED
+                    + " if records are missing for another reason, no record names the key, the logs begin after"
+                    + " the period, or verification fails."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  craton-admin key usage release --month last",
+            "  craton-admin key usage release --since 7d --token payments",
+            "  craton-admin key usage release --month 2026-11 --verify --keys keys"
+        })
+final class KeyUsageCommand extends AdminCommand {
+    private static final Duration DEFAULT_PERIOD = Duration.ofDays(30);
+
+    @Parameters(arity = "0..1", paramLabel = "LABEL", description = "A label that the key has or had.")
+    private @Nullable String label;
+
+    @Option(names = "--token", paramLabel = "LABEL", description = "Only keys in the token that had this label.")
+    private @Nullable String token;
+
+    @Option(names = "--slot", paramLabel = "N", description = "Only keys in this slot.")
+    private @Nullable Integer slot;
+
+    @Option(
+            names = "--handle",
+            paramLabel = "HANDLE",
+            description = "The key's handle, instead of LABEL. Needs --slot.")
+    private @Nullable String handle;
+
+    @Mixin
+    private PeriodOptions period = new PeriodOptions();
+
+    @Option(
+            names = "--verify",
+            description = "Copy the records to this machine, verify them against their hash chains and the"
+                    + " cluster's signed audit tree, and count them here.")
+    private boolean verify;
+
+    @Option(
+            names = "--keys",
+            paramLabel = "FILE",
+            description = "With --verify: the nodes' public keys, as printed by 'audit keys' when the cluster was"
+                    + " created. By default, the cluster is asked for them.")
+    private @Nullable Path keyFile;
+
+    @Option(
+            names = "--copy",
+            paramLabel = "DIRECTORY",
+            description = "With --verify: keep the records here as evidence. Later runs copy only new records.")
+    private @Nullable Path copy;
+
+    @Override
+    public Integer call() throws CliException {
+        if (!verify && (keyFile != null || copy != null)) {
+            throw new CliException(ExitCode.USAGE, "--keys and --copy need --verify");
+        }
+        KeyQuery query = query();
+        JsonNode report =
+                verify ? new VerifiedKeyUsage(client(), query, this::progress).run(keyFile, copy) : ask(query);
+        print(report, () -> KeyUsageText.of(report));
+        KeyUsageText.warnings(report).forEach(this::note);
+        if (verify && keyFile == null) {
+            note("The public keys came from the cluster itself. To use the keys that you stored, specify --keys.");
+        }
+        if (verify && !report.path("verification").path("verified").asBoolean()) {
+            return ExitCode.FAILED;
+        }
+        if (ClusterText.stream(report.path("nodes"))
+                .anyMatch(node -> !node.path("answered").asBoolean())) {
+            return ExitCode.UNAVAILABLE;
+        }
+        return report.path("complete").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private KeyQuery query() throws CliException {
+        Instant now = Instant.now();
+        PeriodOptions.Period time = period.period(now);
+        Instant until = Objects.requireNonNullElse(time.until(), now);
+        try {
+            return new KeyQuery(
+                    label,
+                    token,
+                    slot,
+                    handle,
+                    Objects.requireNonNullElse(time.since(), until.minus(DEFAULT_PERIOD)),
+                    until);
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private JsonNode ask(KeyQuery query) throws CliException {
+        AdminClient client = client();
+        String path = AdminOperation.AUDIT_KEY_USAGE.path() + "?";
+        JsonNode report = client.get(path
+                + new QueryText()
+                        .put("label", label)
+                        .put("token", token)
+                        .put("slot", slot)
+                        .put("handle", handle)
+                        .put("since", query.since())
+                        .put("until", query.until()));
+        while (report.has("next")) {
+            progress("Reading the audit logs: " + report.path("percent").asInt() + "%");
+            report = client.getPatiently(
+                    path + new QueryText().put("cursor", report.path("next").asText()));
+        }
+        return report;
+    }
+}

@@ -1,0 +1,159 @@
+package io.craton.hsm.ops.cli.key;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.query.CopiedLogs;
+import io.craton.hsm.formats.query.KeyQuery;
+import io.craton.hsm.formats.query.KeyUsageDocument;
+import io.craton.hsm.ops.cli.audit.AuditCopy;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.command.NodeKeys;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a key usage report on this machine, from verified copies of the logs. Not thread-safe. */
+final class VerifiedKeyUsage {
+    /**
+     * The nodes need a few seconds to sign the newest records. After a node has failed, each checkpoint waits ten seconds
+     * for it, and a record may have just missed one.
+     */
+    private static final Duration SIGNING_TIME = Duration.ofSeconds(45);
+
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    private final AdminClient client;
+    private final KeyQuery query;
+    private final Consumer<String> progress;
+
+    VerifiedKeyUsage(AdminClient client, KeyQuery query, Consumer<String> progress) {
+        this.client = client;
+        this.query = query;
+        this.progress = progress;
+    }
+
+    /**
+     * Returns the report, with the additional member {@code verification}.
+     *
+     * @param kept where the copies stay; null to delete them
+     */
+    JsonNode run(@Nullable Path keyFile, @Nullable Path kept) throws CliException {
+        try {
+            List<NoteKey> keys = keyFile == null ? keysOfCluster() : NodeKeys.read(keyFile);
+            Path directory = kept == null ? Files.createTempDirectory("craton-audit") : kept;
+            try {
+                return document(checkWhenSigned(directory, keys), keys);
+            } finally {
+                if (kept == null) {
+                    delete(directory);
+                }
+            }
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot read or write: " + FileErrors.describe(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CliException(ExitCode.FAILED, "interrupted");
+        }
+    }
+
+    private List<NoteKey> keysOfCluster() throws CliException {
+        List<NoteKey> keys = ClusterText.stream(
+                        client.call(AdminOperation.AUDIT_STATUS).path("logs"))
+                .flatMap(log -> NoteKey.parse(log.path("key").asText()).stream())
+                .toList();
+        if (keys.isEmpty()) {
+            throw new CliException(ExitCode.UNAVAILABLE, "the cluster has no audit tree yet");
+        }
+        return keys;
+    }
+
+    private CopiedLogs.Checked checkWhenSigned(Path directory, List<NoteKey> keys)
+            throws CliException, IOException, InterruptedException {
+        long deadline = System.nanoTime() + SIGNING_TIME.toNanos();
+        while (true) {
+            Instant now = Instant.now();
+            boolean isLast = System.nanoTime() - deadline > 0;
+            CopiedLogs.Checked checked = copy(directory, keys).check(query, keys, now, progress);
+            if (isLast || checked.unsigned().isEmpty() || !checked.findings().isEmpty()) {
+                return checked;
+            }
+            Thread.sleep(RETRY_DELAY);
+        }
+    }
+
+    /** Copies the tree first, so that it refers only to records that are copied too. */
+    private CopiedLogs copy(Path directory, List<NoteKey> keys) throws CliException, IOException {
+        var _ = AuditCopy.copyTree(client, directory);
+        // The keys name the nodes too, so the answering node cannot hide one.
+        SortedSet<String> nodes = new TreeSet<>();
+        keys.forEach(key -> nodes.add(key.name().substring(key.name().lastIndexOf('/') + 1)));
+        List<String> members = ClusterText.stream(
+                        client.call(AdminOperation.AUDIT_LIST_FILES).path("nodes"))
+                .map(JsonNode::asText)
+                .toList();
+        nodes.addAll(members);
+        CopiedLogs logs = new CopiedLogs();
+        for (String node : nodes) {
+            logs.addMissing(node);
+            if (members.contains(node)) {
+                copy(AuditCopy.through(client, node, directory), logs);
+            }
+        }
+        return logs;
+    }
+
+    private void copy(AuditCopy copy, CopiedLogs logs) throws CliException, IOException {
+        try {
+            boolean keyUses = copy.copyRecordsSince(
+                    query.since().minus(OldestFirst.DISORDER),
+                    () -> progress.accept("Copied " + copy.bytes() + " bytes from " + copy.node() + "..."));
+            logs.add(copy.node(), copy.directory(), keyUses);
+        } catch (CliException e) {
+            if (e.exitCode() != ExitCode.UNAVAILABLE) {
+                throw e;
+            }
+        }
+    }
+
+    private static JsonNode document(CopiedLogs.Checked checked, List<NoteKey> keys) {
+        ObjectNode document = new ObjectMapper().valueToTree(KeyUsageDocument.of(checked.report(), Optional.empty()));
+        ArrayNode findings = document.putObject("verification")
+                .put(
+                        "verified",
+                        checked.findings().isEmpty() && checked.unsigned().isEmpty() && checked.records() > 0)
+                .put("records", checked.records())
+                .put("signers", checked.signers())
+                .put("keys", keys.size())
+                .putArray("findings");
+        checked.findings().forEach(findings::add);
+        checked.unsigned().forEach(findings::add);
+        return document;
+    }
+
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

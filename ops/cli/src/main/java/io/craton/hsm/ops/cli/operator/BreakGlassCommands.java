@@ -1,0 +1,66 @@
+package io.craton.hsm.ops.cli.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.program.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The {@code operator break-glass} commands. */
+@Command(
+        name = "break-glass",
+        description = "Rotate or disable the password of the break-glass account.",
+        subcommands = {BreakGlassCommands.Rotate.class, BreakGlassCommands.Disable.class})
+final class BreakGlassCommands {
+    private BreakGlassCommands() {}
+
+    @Command(
+            name = "rotate",
+            footer = {
+                "",
+                "This also enables a disabled account. It needs approval, unless you are signed in with the account itself.",
+                "",
+                "Example: craton-admin operator break-glass rotate"
+            })
+    static final class Rotate extends OperationCommand {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        Rotate() {
+            super(AdminOperation.BREAK_GLASS_ROTATE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(() -> "The current break-glass password stops working, and its sessions end.");
+            JsonNode rotated = request();
+            print(rotated, () -> rotated.path("password").asText() + System.lineSeparator());
+            note("Keep this password in a safe place. It cannot be shown again.");
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "disable",
+            footer = {"", "Example: craton-admin operator break-glass disable"})
+    static final class Disable extends OperationCommand {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        Disable() {
+            super(AdminOperation.BREAK_GLASS_DISABLE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(
+                    () ->
+                            "The break-glass password stops working. Only two security officers together can create a new one.");
+            JsonNode disabled = request();
+            return done(disabled, disabled.path("words").asText());
+        }
+    }
+}

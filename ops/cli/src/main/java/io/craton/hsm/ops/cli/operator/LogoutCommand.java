@@ -1,0 +1,31 @@
+package io.craton.hsm.ops.cli.operator;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.SavedSignIn;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+/** Ends the saved sign-in. */
+@Command(name = "logout", description = "Sign out on all nodes and delete the saved session.")
+public final class LogoutCommand extends AdminCommand {
+    @Override
+    public Integer call() throws CliException, IOException {
+        SavedSignIn saved = options().savedSignIn();
+        Optional<String> token = saved.read().map(SavedSignIn.Token::token);
+        if (token.isEmpty()) {
+            throw new CliException(ExitCode.FAILED, "not signed in: no session in " + saved.file());
+        }
+        try (RequestBody body = new RequestBody().put("token", token.get())) {
+            new AdminClient(options().connection(), Optional.empty()).send(AdminOperation.SIGN_IN_END, body);
+        }
+        saved.delete();
+        note("Signed out.");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,207 @@
+package io.craton.hsm.ops.cli.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
+import io.craton.hsm.ops.cli.certificate.NewCertificate;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code operator certificate} commands. */
+@Command(
+        name = "certificate",
+        description = "Create, renew, revoke and list the certificates with which operators sign in.",
+        subcommands = {
+            OperatorCertificateCommands.List.class,
+            OperatorCertificateCommands.Create.class,
+            OperatorCertificateCommands.Request.class,
+            ClientCertificateCommands.RenewOwn.class,
+            OperatorCertificateCommands.Revoke.class
+        })
+final class OperatorCertificateCommands {
+    private OperatorCertificateCommands() {}
+
+    @Command(name = "list")
+    static final class List extends OperationCommand {
+        List() {
+            super(AdminOperation.OPERATOR_CERTIFICATE_LIST);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode found = request();
+            print(
+                    found,
+                    () -> certificates(found) + (found.path("revocations").isEmpty() ? "" : "\n" + revocations(found)));
+            return ExitCode.OK;
+        }
+
+        private static String certificates(JsonNode found) {
+            TextTable table = new TextTable("NAME", "SERIAL", "STATE", "ROLES", "EXPIRES", "CREATED BY");
+            for (JsonNode it : found.path("certificates")) {
+                table.row(
+                        it.path("name").asText(),
+                        it.path("serial").asText(),
+                        it.path("state").asText(),
+                        ClusterText.joined(it.path("roles")),
+                        it.path("expires").asText(),
+                        it.path("createdBy").asText());
+            }
+            return table.toString();
+        }
+
+        private static String revocations(JsonNode found) {
+            TextTable table = new TextTable("REVOKED", "SERIAL", "AT", "BY");
+            for (JsonNode it : found.path("revocations")) {
+                String serial = it.path("serial").asText();
+                table.row(
+                        it.path("name").asText(),
+                        serial.isEmpty() ? "all" : serial,
+                        it.path("revokedAt").asText(),
+                        it.path("revokedBy").asText());
+            }
+            return table.toString();
+        }
+    }
+
+    @Command(
+            name = "create",
+            description = {
+                "Generate a key and a certificate on this machine, and enrol the certificate in the cluster. The key is never sent.",
+                "For another person, let them run 'operator certificate request', and use --from.",
+                "A certificate with permissions that you lack, or for a security officer, needs an approval.",
+                "",
+                "Examples:",
+                "  craton-admin operator certificate create monitor --group viewers",
+                "  craton-admin operator certificate create alice --from alice.pem"
+            })
+    static final class Create extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "The operator.")
+        private String name = "";
+
+        @Option(names = "--from", paramLabel = "FILE", description = "Enrol this self-signed certificate (PEM).")
+        private @Nullable Path from;
+
+        @Mixin
+        private NewCertificate fresh = new NewCertificate();
+
+        @Override
+        public Integer call() throws CliException, IOException, GeneralSecurityException {
+            AdminClient client = client();
+            if (from != null) {
+                if (fresh.isGiven()) {
+                    throw new CliException(
+                            ExitCode.USAGE, "--from cannot be combined with options for a new certificate");
+                }
+                return enrol(client, from, "");
+            }
+            // The key is on disk before the cluster trusts it.
+            NewCertificate.Written written = fresh.write(name);
+            try {
+                return enrol(client, written.files().getFirst(), " " + written.words());
+            } catch (CliException e) {
+                if (e.isRefusal()) {
+                    written.delete();
+                } else {
+                    note(written.words());
+                }
+                throw e;
+            }
+        }
+
+        private int enrol(AdminClient client, Path file, String suffix) throws CliException, GeneralSecurityException {
+            // The file may also contain a key, so only the parsed certificate is sent.
+            try (RequestBody body = new RequestBody().put("name", name)) {
+                body.put(
+                        "certificate",
+                        PemText.of(
+                                "CERTIFICATE",
+                                PemFiles.certificates(file).getFirst().getEncoded()));
+                JsonNode enrolled = client.send(AdminOperation.OPERATOR_CERTIFICATE_CREATE, body);
+                return done(enrolled, enrolled.path("words").asText() + suffix);
+            } catch (TlsFilesException e) {
+                throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    @Command(
+            name = "request",
+            description = {
+                "Generate a key and a certificate for yourself. This needs no connection. Send NAME.pem to a security officer, who enrols it.",
+                "",
+                "Example: craton-admin operator certificate request alice --group auditors --pkcs12"
+            })
+    static final class Request extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "Your name as an operator.")
+        private String name = "";
+
+        @Mixin
+        private NewCertificate fresh = new NewCertificate();
+
+        @Override
+        public Integer call() throws CliException, IOException, GeneralSecurityException {
+            NewCertificate.Written written = fresh.write(name);
+            String certificate = written.files().getFirst().toString();
+            return done(
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put("certificate", certificate)
+                            .put("fingerprint", written.fingerprint()),
+                    written.words() + " Send only " + certificate + " to a security officer.");
+        }
+    }
+
+    @Command(
+            name = "revoke",
+            description = {
+                "Revoke the certificates of an operator on all nodes, including those of a CA, and end their sign-ins.",
+                "",
+                "Example: craton-admin operator certificate revoke alice"
+            })
+    static final class Revoke extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "The operator: the common name in the certificate.")
+        private String name = "";
+
+        @Option(
+                names = "--serial",
+                paramLabel = "HEX",
+                description = "Revoke only the certificate with this serial number.")
+        private @Nullable String serial;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(() -> "This permanently revokes "
+                    + (serial == null ? "all certificates" : "a certificate") + " of " + name + ".");
+            try (RequestBody body = new RequestBody().put("name", name)) {
+                if (serial != null) {
+                    body.put("serial", serial);
+                }
+                JsonNode revoked = client().send(AdminOperation.OPERATOR_CERTIFICATE_REVOKE, body);
+                return done(revoked, revoked.path("words").asText());
+            }
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package io.craton.hsm.ops.cli.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.Paging;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code operator} commands: operators, their sign-ins and identity providers. */
+@Command(
+        name = "operator",
+        description = "Manage operators: roles, certificates, sign-in providers, sessions and second factors.",
+        subcommands = {
+            OperatorCommands.List.class,
+            OperatorCommands.Unlock.class,
+            OperatorCommands.AllowEnrolment.class,
+            OperatorCommands.ResetSecondFactor.class,
+            OperatorCommands.EndSessions.class,
+            RoleCommands.Roles.class,
+            RoleCommands.Grant.class,
+            RoleCommands.Revoke.class,
+            RoleCommands.Policy.class,
+            OperatorCommands.Providers.class,
+            ProviderCommands.class,
+            OperatorCertificateCommands.class,
+            BreakGlassCommands.class,
+            OperatorCommands.Test.class
+        })
+public final class OperatorCommands {
+    private OperatorCommands() {}
+
+    @Command(
+            name = "list",
+            description = "List operators who are signed in, locked, enrolled for one-time codes, or allowed to enrol.")
+    static final class List extends AdminCommand {
+        @Mixin
+        private Paging paging = new Paging();
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode found = paging.all(client(), AdminOperation.OPERATOR_LIST.pathWith(), "", "operators");
+            print(found, () -> table(found));
+            paging.noteIfTruncated(this, found);
+            return ExitCode.OK;
+        }
+
+        /** One row per session, or a single row for an operator without sessions. */
+        private static String table(JsonNode found) {
+            TextTable table = new TextTable(
+                    "PROVIDER", "NAME", "SESSION", "SOURCE", "SIGNED IN", "LAST USED", "LOCKED UNTIL", "SECOND FACTOR");
+            for (JsonNode operator : found.path("operators")) {
+                if (operator.path("sessions").isEmpty()) {
+                    row(table, operator, operator.path("none"));
+                }
+                operator.path("sessions").forEach(session -> row(table, operator, session));
+            }
+            return table.toString();
+        }
+
+        private static void row(TextTable table, JsonNode operator, JsonNode session) {
+            table.row(
+                    operator.path("provider").asText(),
+                    operator.path("name").asText(),
+                    session.path("id").asText(),
+                    session.path("source").asText(),
+                    session.path("openedAt").asText(),
+                    session.path("lastUsed").asText(),
+                    operator.path("lockedUntil").asText(),
+                    secondFactor(operator));
+        }
+
+        private static String secondFactor(JsonNode operator) {
+            if (operator.path("secondFactor").asBoolean()) {
+                return "enrolled";
+            }
+            return operator.hasNonNull("mayEnrolUntil")
+                    ? "may enrol until " + operator.path("mayEnrolUntil").asText()
+                    : "";
+        }
+    }
+
+    /** Base class of the actions on a single operator. */
+    private abstract static class Act extends AdminCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "PROVIDER",
+                description = "The operator's identity provider, as shown by 'operator list'.")
+        private String provider = "";
+
+        @Parameters(index = "1", paramLabel = "NAME", description = "The operator's name, as shown by 'operator list'.")
+        private String name = "";
+
+        final int act(AdminOperation operation) throws CliException {
+            return act(operation, null);
+        }
+
+        final int act(AdminOperation operation, @Nullable Integer hours) throws CliException {
+            try (RequestBody body = new RequestBody().put("provider", provider).put("name", name)) {
+                if (hours != null) {
+                    body.put("hours", hours);
+                }
+                JsonNode done = client().send(operation, body);
+                return done(
+                        done, provider + ":" + name + ": " + done.path("words").asText());
+            }
+        }
+    }
+
+    @Command(
+            name = "unlock",
+            description =
+                    "Unlock an operator (resets the failed sign-in counter). Case and spacing in the name are ignored.")
+    static final class Unlock extends Act {
+        @Override
+        public Integer call() throws CliException {
+            return act(AdminOperation.OPERATOR_UNLOCK);
+        }
+    }
+
+    @Command(
+            name = "allow-enrolment",
+            description = "Allow an operator without a second factor to enrol one at the next sign-in.")
+    static final class AllowEnrolment extends Act {
+        @Option(
+                names = "--hours",
+                paramLabel = "N",
+                description = "Hours during which the operator may enrol, 1 to 168 (default: 24).")
+        private @Nullable Integer hours;
+
+        @Override
+        public Integer call() throws CliException {
+            return act(AdminOperation.OPERATOR_ALLOW_ENROLMENT, hours);
+        }
+    }
+
+    @Command(
+            name = "reset-second-factor",
+            description = "Delete an operator's second factor and end their sessions. Use allow-enrolment to let"
+                    + " them enrol a new one.")
+    static final class ResetSecondFactor extends Act {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(() -> "This deletes the operator's second factor and ends their sessions.");
+            return act(AdminOperation.OPERATOR_RESET_SECOND_FACTOR);
+        }
+    }
+
+    @Command(name = "end-sessions", description = "End all sessions of an operator.")
+    static final class EndSessions extends Act {
+        @Override
+        public Integer call() throws CliException {
+            return act(AdminOperation.OPERATOR_END_SESSIONS);
+        }
+    }
+
+    @Command(name = "providers")
+    static final class Providers extends OperationCommand {
+        Providers() {
+            super(AdminOperation.PROVIDER_LIST);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode found = request();
+            print(found, () -> table(found));
+            return ExitCode.OK;
+        }
+
+        private static String table(JsonNode found) {
+            TextTable table = new TextTable("PROVIDER", "KIND", "GROUP", "ROLES");
+            for (JsonNode provider : found.path("providers")) {
+                if (provider.path("groups").isEmpty()) {
+                    table.row(
+                            provider.path("name").asText(),
+                            provider.path("kind").asText(),
+                            "",
+                            "");
+                }
+                for (JsonNode group : provider.path("groups")) {
+                    table.row(
+                            provider.path("name").asText(),
+                            provider.path("kind").asText(),
+                            group.path("group").asText(),
+                            ClusterText.joined(group.path("roles")));
+                }
+            }
+            return table.toString();
+        }
+    }
+
+    @Command(
+            name = "test",
+            description = "Test whether an identity provider is working. Exits with code 1 if it is not.")
+    static final class Test extends AdminCommand {
+        @Parameters(paramLabel = "PROVIDER", description = "Provider name, as shown by 'operator providers'.")
+        private String provider = "";
+
+        @Override
+        public Integer call() throws CliException {
+            progress("Testing " + provider + "...");
+            JsonNode found = client().call(AdminOperation.PROVIDER_TEST, provider);
+            done(found, provider + ": " + found.path("words").asText());
+            return found.path("ok").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+}

@@ -1,0 +1,346 @@
+package io.craton.hsm.ops.cli.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code operator provider} commands: add, change and remove LDAP directories and OpenID providers. */
+@Command(
+        name = "provider",
+        description = "Add, change and remove LDAP directories and OpenID providers.",
+        subcommands = {
+            ProviderCommands.Ldap.class,
+            ProviderCommands.Oidc.class,
+            ProviderCommands.Show.class,
+            ProviderCommands.Remove.class
+        })
+final class ProviderCommands {
+    /** Leaves room for the other fields of a request. */
+    private static final int MAX_PEM_CHARS = 20_000;
+
+    private ProviderCommands() {}
+
+    private static Optional<JsonNode> find(AdminClient client, String name) throws CliException {
+        return client.call(AdminOperation.PROVIDER_LIST)
+                .path("providers")
+                .valueStream()
+                .filter(provider -> provider.path("name").asText().equals(name))
+                .findFirst();
+    }
+
+    /** Base class of the commands that add or change a provider. They test the connection before they save. */
+    private abstract static class Save extends AdminCommand {
+        final Map<String, Object> fields = new LinkedHashMap<>();
+        private final String secretName;
+
+        @Parameters(
+                paramLabel = "NAME",
+                description = "The name of the provider. When you change one, give only the options that change.")
+        private String name = "";
+
+        @Option(
+                names = "--authorities",
+                paramLabel = "FILE",
+                description = "PEM file with the CAs of the provider's servers.")
+        private @Nullable Path authorities;
+
+        @Option(
+                names = "--secret-file",
+                paramLabel = "FILE",
+                description =
+                        "Read the password of the service account or the client secret from FILE, - (standard input) or fd:N. For a new provider, you are prompted if it is omitted.")
+        private @Nullable String secretFile;
+
+        @Option(names = "--test-only", description = "Test the connection with these settings, and do not save them.")
+        private boolean testOnly;
+
+        @Option(names = "--no-test", description = "Save without testing the connection.")
+        private boolean noTest;
+
+        Save(String kind, String secretName) {
+            this.secretName = secretName;
+            fields.put("kind", kind);
+        }
+
+        @Override
+        public final Integer call() throws CliException {
+            if (testOnly && noTest) {
+                throw new CliException(ExitCode.USAGE, "--test-only and --no-test exclude each other");
+            }
+            if (authorities != null) {
+                fields.put("authorities", certificates(authorities));
+            }
+            AdminClient client = client();
+            char[] secret = secretFile != null || find(client, name).isEmpty()
+                    ? SecretSource.read(secretFile, secretName, "--secret-file")
+                    : new char[0];
+            try {
+                if (!noTest) {
+                    JsonNode check = send(client, AdminOperation.PROVIDER_TEST_SETTINGS, secret);
+                    boolean works = check.path("ok").asBoolean();
+                    if (testOnly || !works) {
+                        done(check, name + ": " + check.path("words").asText() + " Nothing was saved.");
+                        return works ? ExitCode.OK : ExitCode.FAILED;
+                    }
+                }
+                JsonNode saved = send(client, AdminOperation.PROVIDER_SET, secret);
+                return done(saved, saved.path("words").asText());
+            } finally {
+                Arrays.fill(secret, '\0');
+            }
+        }
+
+        private JsonNode send(AdminClient client, AdminOperation operation, char[] secret) throws CliException {
+            try (RequestBody body = new RequestBody().put("provider", name)) {
+                fields.forEach((field, value) -> {
+                    if (value instanceof Integer number) {
+                        body.put(field, number);
+                    } else {
+                        body.put(field, value.toString());
+                    }
+                });
+                return client.send(operation, secret.length == 0 ? body : body.secret("secret", secret));
+            }
+        }
+
+        /** Only the certificates are sent, even if the file also contains a private key. */
+        private static String certificates(Path file) throws CliException {
+            try {
+                String pem = CertificatesPem.write(PemFiles.certificates(file));
+                if (pem.length() > MAX_PEM_CHARS) {
+                    throw new CliException(
+                            ExitCode.USAGE, file + " has too many certificates; give only the provider's CAs");
+                }
+                return pem;
+            } catch (TlsFilesException e) {
+                throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    @Command(
+            name = "ldap",
+            description = "Add an LDAP directory, or change its settings. Tests the connection first.",
+            footerHeading = "%nExample:%n",
+            footer = {
+                "  craton-admin operator provider ldap corp --servers ldap.example.com:636 \\",
+                "    --authorities ldap-ca.pem --account-dn cn=hsm,dc=example \\",
+                "    --people-base ou=people,dc=example --groups-base ou=groups,dc=example"
+            })
+    static final class Ldap extends Save {
+        Ldap() {
+            super("ldap", "The password of the service account");
+        }
+
+        @Option(
+                names = "--servers",
+                paramLabel = "HOST:PORT",
+                description = "1 to 8 servers in order of preference, separated by commas.")
+        void servers(String value) {
+            fields.put("servers", value);
+        }
+
+        @Option(names = "--security", paramLabel = "MODE", description = "ldaps (default) or start-tls.")
+        void security(String value) {
+            fields.put("security", value);
+        }
+
+        @Option(names = "--account-dn", paramLabel = "DN", description = "The service account for searches.")
+        void accountDn(String value) {
+            fields.put("accountDn", value);
+        }
+
+        @Option(names = "--people-base", paramLabel = "DN", description = "The DN below which the people are.")
+        void peopleBase(String value) {
+            fields.put("peopleBase", value);
+        }
+
+        @Option(
+                names = "--name-attribute",
+                paramLabel = "NAME",
+                description = "The attribute with the sign-in name (default: uid).")
+        void nameAttribute(String value) {
+            fields.put("nameAttribute", value);
+        }
+
+        @Option(
+                names = "--object-class",
+                paramLabel = "NAME",
+                description = "The object class of people (default: person).")
+        void objectClass(String value) {
+            fields.put("objectClass", value);
+        }
+
+        @Option(names = "--groups-base", paramLabel = "DN", description = "The DN below which the groups are.")
+        void groupsBase(String value) {
+            fields.put("groupsBase", value);
+        }
+
+        @Option(
+                names = "--member-attribute",
+                paramLabel = "NAME",
+                description = "The attribute with the members of a group (default: member).")
+        void memberAttribute(String value) {
+            fields.put("memberAttribute", value);
+        }
+
+        @Option(names = "--max-depth", paramLabel = "N", description = "Levels of nested groups, 1 to 16 (default: 4).")
+        void maxDepth(int value) {
+            fields.put("maxDepth", value);
+        }
+    }
+
+    @Command(
+            name = "oidc",
+            description = "Add an OpenID provider, or change its settings. Tests the connection first.",
+            footerHeading = "%nExample:%n",
+            footer = {
+                "  craton-admin operator provider oidc sso --issuer https://id.example.com \\",
+                "    --client-id hsm --redirect https://hsm.example.com/sign-in/oidc/sso/return"
+            })
+    static final class Oidc extends Save {
+        Oidc() {
+            super("oidc", "The client secret");
+        }
+
+        @Option(names = "--issuer", paramLabel = "URL", description = "The issuer, exactly as the provider writes it.")
+        void issuer(String value) {
+            fields.put("issuer", value);
+        }
+
+        @Option(names = "--client-id", paramLabel = "ID", description = "The client ID of the cluster.")
+        void clientId(String value) {
+            fields.put("clientId", value);
+        }
+
+        @Option(names = "--redirect", paramLabel = "URL", description = "https://CONSOLE/sign-in/oidc/NAME/return.")
+        void redirect(String value) {
+            fields.put("redirect", value);
+        }
+
+        @Option(
+                names = "--name-claim",
+                paramLabel = "CLAIM",
+                description = "The claim with the operator's name (default: sub).")
+        void nameClaim(String value) {
+            fields.put("nameClaim", value);
+        }
+
+        @Option(
+                names = "--groups-claim",
+                paramLabel = "CLAIM",
+                description = "The claim with the groups (default: groups).")
+        void groupsClaim(String value) {
+            fields.put("groupsClaim", value);
+        }
+
+        @Option(names = "--scopes", paramLabel = "SCOPES", description = "Scopes besides openid, separated by commas.")
+        void scopes(String value) {
+            fields.put("scopes", value);
+        }
+
+        @Option(names = "--answer-seconds", paramLabel = "N", description = "Time limit for an answer (default: 5).")
+        void answerSeconds(int value) {
+            fields.put("answerSeconds", value);
+        }
+
+        @Option(
+                names = "--clock-skew-seconds",
+                paramLabel = "N",
+                description = "Allowed difference between the clocks (default: 30).")
+        void clockSkewSeconds(int value) {
+            fields.put("clockSkewSeconds", value);
+        }
+
+        @Option(
+                names = "--key-age-seconds",
+                paramLabel = "N",
+                description = "How long the provider's keys are used (default: 300).")
+        void keyAgeSeconds(int value) {
+            fields.put("keyAgeSeconds", value);
+        }
+
+        @Option(
+                names = "--outage-minutes",
+                paramLabel = "N",
+                description = "How much longer, while the provider is down (default: 240).")
+        void outageMinutes(int value) {
+            fields.put("outageMinutes", value);
+        }
+    }
+
+    @Command(name = "show", description = "Show the settings of a provider, without its secret.")
+    static final class Show extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator providers'.")
+        private String name = "";
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode provider = find(client(), name)
+                    .orElseThrow(() -> new CliException(ExitCode.FAILED, "there is no provider named " + name));
+            TextTable table = new TextTable("SETTING", "VALUE");
+            table.row("kind", provider.path("kind").asText());
+            provider.path("settings")
+                    .forEach(setting -> table.row(
+                            setting.path("name")
+                                    .asText()
+                                    .replaceAll("([A-Z])", "-$1")
+                                    .toLowerCase(Locale.ROOT),
+                            setting.path("value").asText()));
+            provider.path("facts")
+                    .valueStream()
+                    .filter(fact -> provider.path("settings").isEmpty()
+                            || fact.path("name").asText().equals("Authorities"))
+                    .forEach(fact -> table.row(
+                            fact.path("name").asText().toLowerCase(Locale.ROOT),
+                            fact.path("value").asText()));
+            print(provider, table::toString);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(name = "remove")
+    static final class Remove extends OperationCommand {
+        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator providers'.")
+        private String name = "";
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        Remove() {
+            super(AdminOperation.PROVIDER_REMOVE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(() -> "This deletes the settings, the secret and the role assignments of " + name
+                    + ", and signs out its operators.");
+            try (RequestBody body = new RequestBody().put("provider", name)) {
+                JsonNode done = send(body);
+                return done(done, done.path("words").asText());
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The commands for operators, roles and approvals. */
+@NullMarked
+package io.craton.hsm.ops.cli.operator;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,106 @@
+package io.craton.hsm.ops.cli.token;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TokenOption;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** PINs of tokens. */
+@Command(
+        name = "pin",
+        description = "Set user PINs, SO PINs and the minimum PIN length.",
+        subcommands = {PinCommands.Reset.class, PinCommands.ChangeSo.class, PinCommands.Policy.class})
+public final class PinCommands {
+    private PinCommands() {}
+
+    /** Base class of the commands that set a PIN with the SO PIN. */
+    private abstract static class SetPin extends OperationCommand {
+        @Mixin
+        private TokenOption token = new TokenOption();
+
+        @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
+        private @Nullable String soPinFile;
+
+        @Option(names = "--new-pin-file", paramLabel = "FILE", description = "Read the new PIN" + SecretSource.HELP)
+        private @Nullable String newPinFile;
+
+        SetPin(AdminOperation operation) {
+            super(operation);
+        }
+
+        /** @param done the start of the success message */
+        final int set(String prompt, String done) throws CliException {
+            int slot = token.slot(client());
+            char[] soPin = SecretSource.read(soPinFile, "SO PIN", "--so-pin-file");
+            char[] newPin = {};
+            try (RequestBody body = new RequestBody()) {
+                newPin = SecretSource.readNew(newPinFile, prompt, "--new-pin-file");
+                body.secret("soPin", soPin).secret("newPin", newPin);
+                return done(send(body, slot), done + " for the token in slot " + slot + ".");
+            } finally {
+                Arrays.fill(soPin, '\0');
+                Arrays.fill(newPin, '\0');
+            }
+        }
+    }
+
+    @Command(name = "reset")
+    static final class Reset extends SetPin {
+        Reset() {
+            super(AdminOperation.PIN_RESET);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            return set("New user PIN", "User PIN set");
+        }
+    }
+
+    @Command(
+            name = "change-so",
+            footer = {"", "Example: craton-admin pin change-so --token payments"})
+    static final class ChangeSo extends SetPin {
+        ChangeSo() {
+            super(AdminOperation.PIN_CHANGE_SO);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            return set("New SO PIN", "SO PIN changed");
+        }
+    }
+
+    @Command(
+            name = "policy",
+            description = {
+                "Set the minimum length of new PINs of a token. The current PINs stay valid.",
+                "",
+                "Example: craton-admin pin policy --token payments --min-length 12"
+            })
+    static final class Policy extends AdminCommand {
+        @Mixin
+        private TokenOption token = new TokenOption();
+
+        @Option(names = "--min-length", required = true, paramLabel = "BYTES", description = "Minimum length, 6 to 64.")
+        private int minLength;
+
+        @Override
+        public Integer call() throws CliException {
+            AdminClient client = client();
+            try (RequestBody body = new RequestBody().put("minPinLength", minLength)) {
+                JsonNode changed = client.send(AdminOperation.PIN_SET_POLICY, body, token.slot(client));
+                return done(changed, changed.path("words").asText());
+            }
+        }
+    }
+}

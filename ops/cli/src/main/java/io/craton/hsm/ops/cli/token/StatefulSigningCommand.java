@@ -1,0 +1,56 @@
+package io.craton.hsm.ops.cli.token;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.limit.StatefulSigning;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.TokenOption;
+import io.craton.hsm.ops.program.ExitCode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code token stateful-signing}. */
+@Command(
+        name = "stateful-signing",
+        description = {
+            "Show whether the HSS and XMSS keys of a token may sign, or turn this on or off. It is off for a new token.",
+            "",
+            StatefulSigning.RISK,
+            "",
+            "Example: craton-admin token stateful-signing on --token firmware"
+        })
+final class StatefulSigningCommand extends AdminCommand {
+    @Parameters(arity = "0..1", paramLabel = "on|off", description = "The new setting (default: only show it).")
+    private @Nullable String setting;
+
+    @Mixin
+    private TokenOption token = new TokenOption();
+
+    @Mixin
+    private Confirmation confirmation = new Confirmation();
+
+    @Override
+    public Integer call() throws CliException {
+        boolean isOn = "on".equals(setting);
+        if (setting != null && !isOn && !setting.equals("off")) {
+            throw new CliException(ExitCode.USAGE, "expected 'on' or 'off'");
+        }
+        AdminClient client = client();
+        int slot = token.slot(client);
+        if (isOn) {
+            confirmation.require(() -> StatefulSigning.RISK);
+        }
+        try (RequestBody body = new RequestBody().put("enabled", isOn).put("acceptRisk", isOn)) {
+            JsonNode result = setting == null
+                    ? client.call(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, slot)
+                    : client.send(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, body, slot);
+            return done(result, result.path("words").asText() + (isOn ? " " + StatefulSigning.RISK : ""));
+        }
+    }
+}

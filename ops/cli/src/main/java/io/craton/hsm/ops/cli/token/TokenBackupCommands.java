@@ -1,0 +1,248 @@
+package io.craton.hsm.ops.cli.token;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.shares.Share;
+import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.formats.file.FileDigest;
+import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.BackupDownload;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TokenOption;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code token backup} and {@code token restore}. */
+final class TokenBackupCommands {
+    private TokenBackupCommands() {}
+
+    @Command(
+            name = "backup",
+            description = {
+                "Export a token to an encrypted file, from which any cluster can restore it. The file contains all keys,"
+                        + " including those that are not extractable, except HSS and XMSS private keys.",
+                "Requires both PINs, an approval by another operator, and backup.token-backups = true on the node.",
+                "",
+                "Examples: craton-admin token backup --token payments --out payments.token",
+                "          craton-admin token backup --token payments --out payments.token --threshold 2 --shares 3"
+            })
+    static final class Backup extends AdminCommand {
+        @Mixin
+        private TokenOption token = new TokenOption();
+
+        @Option(names = "--out", required = true, paramLabel = "FILE", description = "A new file for the backup.")
+        private Path out = Path.of("");
+
+        @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
+        private @Nullable String soPinFile;
+
+        @Option(names = "--user-pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+        private @Nullable String userPinFile;
+
+        @Option(
+                names = "--passphrase-file",
+                paramLabel = "FILE",
+                description = "Read the passphrase of the backup, at least 16 characters," + SecretSource.HELP)
+        private @Nullable String passphraseFile;
+
+        @Option(
+                names = "--shares",
+                paramLabel = "N",
+                description = "Instead of a passphrase, write N shares to FILE.share-1 and so on.")
+        private int shares;
+
+        @Option(names = "--threshold", paramLabel = "M", description = "The number of shares that open the backup.")
+        private int threshold;
+
+        @Override
+        public Integer call() throws CliException {
+            checkOptions();
+            AdminClient client = client().patient();
+            int slot = token.slot(client);
+            ObjectNode made;
+            try (RequestBody body = new RequestBody()) {
+                body.take("soPin", SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));
+                body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
+                if (shares == 0) {
+                    body.take("passphrase", SecretSource.readNew(passphraseFile, "Passphrase", "--passphrase-file"));
+                } else {
+                    body.put("threshold", threshold).put("shares", shares);
+                }
+                progress("Creating the backup...");
+                made = (ObjectNode) client.send(AdminOperation.TOKEN_BACKUP, body, slot);
+            }
+            String digest = made.path("digest").asText();
+            BackupDownload.save(client, AdminOperation.TOKEN_BACKUP_DOWNLOAD, digest, out, Optional.of(digest));
+            saveShares(made.remove("shares"));
+            return done(
+                    made.put("file", out.toString()),
+                    made.path("words").asText() + " Saved " + out + "."
+                            + (shares == 0
+                                    ? ""
+                                    : " Give each of the files " + share(1) + " to " + share(shares)
+                                            + " to a different person, and delete them here."));
+        }
+
+        private void checkOptions() throws CliException {
+            if (shares != 0 || threshold != 0) {
+                try {
+                    ShareSet.requireSizes(threshold, shares);
+                } catch (IllegalArgumentException e) {
+                    throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+                }
+                if (passphraseFile != null) {
+                    throw new CliException(ExitCode.USAGE, "specify either --passphrase-file or --shares");
+                }
+            }
+            BackupDownload.requireNew(out);
+            for (int number = 1; number <= shares; number++) {
+                BackupDownload.requireNew(share(number));
+            }
+        }
+
+        private Path share(int number) {
+            return out.resolveSibling(out.getFileName() + ".share-" + number);
+        }
+
+        private void saveShares(JsonNode texts) throws CliException {
+            for (int number = 1; number <= shares; number++) {
+                try {
+                    PrivateFile.replace(
+                            share(number),
+                            (texts.path(number - 1).asText() + "\n").getBytes(StandardCharsets.US_ASCII));
+                } catch (IOException e) {
+                    throw new CliException(
+                            ExitCode.FAILED, "cannot write " + share(number) + ": " + FileErrors.reason(e));
+                }
+            }
+        }
+    }
+
+    @Command(
+            name = "restore",
+            description = {
+                "Restore a token backup into an empty slot, completely or not at all. The token gets new PINs, and its"
+                        + " keys are marked as imported.",
+                "",
+                "Examples: craton-admin token restore payments.token",
+                "          craton-admin token restore payments.token --share-file anne.share --share-file bert.share"
+            })
+    static final class Restore extends AdminCommand {
+        /** Two base64 texts of this many bytes fill a request. */
+        private static final int PIECE_BYTES = 12_000;
+
+        @Parameters(paramLabel = "FILE", description = "A file from 'token backup'.")
+        private Path file = Path.of("");
+
+        @Option(names = "--slot", paramLabel = "N", description = "An empty slot (default: the first one).")
+        private @Nullable Integer slot;
+
+        @Option(names = "--label", paramLabel = "TEXT", description = "Unique label (default: the one in the backup).")
+        private @Nullable String label;
+
+        @Option(
+                names = "--passphrase-file",
+                paramLabel = "FILE",
+                description = "Read the passphrase" + SecretSource.HELP)
+        private @Nullable String passphraseFile;
+
+        @Option(
+                names = "--share-file",
+                paramLabel = "FILE",
+                description = "Read a share from FILE, - (standard input) or fd:N. Repeat it for each share.")
+        private List<String> shareFiles = List.of();
+
+        @Option(names = "--dry-run", description = "Open and check the backup, and change nothing.")
+        private boolean dryRun;
+
+        @Mixin
+        private TokenCommands.NewPins pins = new TokenCommands.NewPins();
+
+        @Override
+        public Integer call() throws CliException {
+            if ((passphraseFile != null && !shareFiles.isEmpty()) || shareFiles.size() > ShareSet.MAX_SHARES) {
+                throw new CliException(
+                        ExitCode.USAGE, "specify either --passphrase-file or up to 16 times --share-file");
+            }
+            AdminClient client = client().patient();
+            int target = slot == null ? firstEmptySlot(client) : slot;
+            try (RequestBody body = new RequestBody()) {
+                String digest = FileDigest.sha256(file);
+                addSecret(body.put("digest", digest));
+                pins.addTo(body);
+                if (label != null) {
+                    body.put("label", label);
+                }
+                progress("Restoring the token...");
+                upload(client, digest);
+                JsonNode restored = client.send(AdminOperation.TOKEN_RESTORE, body.put("dryRun", dryRun), target);
+                return done(restored, restored.path("words").asText());
+            } catch (IOException e) {
+                throw new CliException(ExitCode.USAGE, "cannot read " + file + ": " + FileErrors.reason(e));
+            }
+        }
+
+        private static int firstEmptySlot(AdminClient client) throws CliException {
+            return client.call(AdminOperation.TOKEN_LIST)
+                    .path("slots")
+                    .valueStream()
+                    .filter(it -> !it.at("/token/initialized").asBoolean(true))
+                    .map(it -> it.path("slot").asInt())
+                    .findFirst()
+                    .orElseThrow(() -> new CliException(
+                            ExitCode.FAILED, "no slot is empty; restore the token in another cluster"));
+        }
+
+        private void addSecret(RequestBody body) throws CliException {
+            if (shareFiles.isEmpty()) {
+                body.take("passphrase", SecretSource.read(passphraseFile, "Passphrase", "--passphrase-file"));
+                return;
+            }
+            CharBuffer all = CharBuffer.allocate(shareFiles.size() * (Share.MAX_TEXT_BYTES + 1));
+            try {
+                for (String from : shareFiles) {
+                    char[] share = SecretSource.read(from, "The share", "--share-file");
+                    all.put(share).put(',');
+                    Arrays.fill(share, '\0');
+                }
+                body.take("shares", Arrays.copyOf(all.array(), all.position() - 1));
+            } finally {
+                Arrays.fill(all.array(), '\0');
+            }
+        }
+
+        private void upload(AdminClient client, String digest) throws IOException, CliException {
+            try (InputStream in = Files.newInputStream(file)) {
+                for (long offset = 0; offset < Math.max(1, Files.size(file)); offset += 2L * PIECE_BYTES) {
+                    List<String> data = List.of(
+                            Base64.getEncoder().encodeToString(in.readNBytes(PIECE_BYTES)),
+                            Base64.getEncoder().encodeToString(in.readNBytes(PIECE_BYTES)));
+                    try (RequestBody body =
+                            new RequestBody().put("offset", offset).put("data", data)) {
+                        AdminClient.whileLimited(() -> client.send(AdminOperation.TOKEN_BACKUP_UPLOAD, body, digest));
+                    }
+                }
+            }
+        }
+    }
+}

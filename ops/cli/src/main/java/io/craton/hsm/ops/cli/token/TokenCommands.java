@@ -1,0 +1,292 @@
+package io.craton.hsm.ops.cli.token;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TokenOption;
+import io.craton.hsm.ops.program.ExitCode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Slots and tokens. */
+@Command(
+        name = "token",
+        description = "List, create, rename, initialise, unlock, back up and delete tokens.",
+        subcommands = {
+            TokenCommands.List.class,
+            TokenCommands.Show.class,
+            TokenCommands.Create.class,
+            TokenCommands.Rename.class,
+            TokenCommands.Init.class,
+            TokenCommands.ForceInit.class,
+            TokenCommands.Unlock.class,
+            StatefulSigningCommand.class,
+            TokenBackupCommands.Backup.class,
+            TokenBackupCommands.Restore.class,
+            TokenCommands.Delete.class
+        })
+public final class TokenCommands {
+    private TokenCommands() {}
+
+    /** The two PINs of a new token. */
+    static final class NewPins {
+        @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the new SO PIN" + SecretSource.HELP)
+        private @Nullable String soPinFile;
+
+        @Option(
+                names = "--user-pin-file",
+                paramLabel = "FILE",
+                description = "Read the new user PIN" + SecretSource.HELP)
+        private @Nullable String userPinFile;
+
+        void addTo(RequestBody body) throws CliException {
+            body.take("soPin", SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
+            body.take("userPin", SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"));
+        }
+    }
+
+    @Command(name = "list")
+    static final class List extends OperationCommand {
+        List() {
+            super(AdminOperation.TOKEN_LIST);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode slots = request();
+            print(slots, () -> TokenText.table(slots));
+            return ExitCode.OK;
+        }
+    }
+
+    /** A command for one token. */
+    private abstract static class OfToken extends AdminCommand {
+        @Mixin
+        private TokenOption token = new TokenOption();
+
+        abstract int call(AdminClient client, int slot) throws CliException;
+
+        @Override
+        public final Integer call() throws CliException {
+            AdminClient client = client();
+            return call(client, token.slot(client));
+        }
+
+        static JsonNode existing(AdminClient client, int slot) throws CliException {
+            JsonNode found = client.call(AdminOperation.TOKEN_SHOW, slot);
+            if (!found.at("/token/initialized").asBoolean()) {
+                throw new CliException(ExitCode.FAILED, "slot " + slot + " has no token");
+            }
+            return found;
+        }
+    }
+
+    @Command(
+            name = "show",
+            description = {
+                "Show a token: its contents, the state of its PINs, who has entered wrong PINs, and which applications have access.",
+                "",
+                "Example: craton-admin token show --token payments"
+            })
+    static final class Show extends OfToken {
+        @Override
+        int call(AdminClient client, int slot) throws CliException {
+            JsonNode found = client.call(AdminOperation.TOKEN_SHOW, slot);
+            print(found, () -> TokenText.details(found));
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "create",
+            description = {
+                "Create a token with both PINs.",
+                "",
+                "Example: craton-admin token create --label payments --min-pin-length 12"
+            })
+    static final class Create extends AdminCommand {
+        @Option(
+                names = "--label",
+                required = true,
+                paramLabel = "TEXT",
+                description = "Unique label, at most 32 bytes.")
+        private String label = "";
+
+        @Option(names = "--slot", paramLabel = "N", description = "An empty slot (default: the first one).")
+        private @Nullable Integer slot;
+
+        @Option(names = "--min-pin-length", paramLabel = "BYTES", description = "Minimum length of its PINs, 6 to 64.")
+        private @Nullable Integer minPinLength;
+
+        @Mixin
+        private NewPins pins = new NewPins();
+
+        @Override
+        public Integer call() throws CliException {
+            AdminClient client = client();
+            try (RequestBody body = new RequestBody().put("label", label)) {
+                if (slot != null) {
+                    body.put("slot", slot);
+                }
+                if (minPinLength != null) {
+                    body.put("minPinLength", minPinLength);
+                }
+                pins.addTo(body);
+                progress("Creating the token...");
+                JsonNode created = client.send(AdminOperation.TOKEN_CREATE, body);
+                return done(created, created.path("words").asText());
+            }
+        }
+    }
+
+    @Command(
+            name = "rename",
+            description = {
+                "Change the label of a token. Its keys, PINs, sessions and grants stay. Update the applications that select it by label.",
+                "",
+                "Example: craton-admin token rename --token payments --label billing"
+            })
+    static final class Rename extends OfToken {
+        @Option(names = "--label", required = true, paramLabel = "TEXT", description = "New label, at most 32 bytes.")
+        private String label = "";
+
+        @Override
+        int call(AdminClient client, int slot) throws CliException {
+            try (RequestBody body = new RequestBody().put("label", label)) {
+                JsonNode renamed = client.send(AdminOperation.TOKEN_RENAME, body, slot);
+                return done(renamed, renamed.path("words").asText());
+            }
+        }
+    }
+
+    @Command(
+            name = "init",
+            description = "Initialise the token in a slot, destroying all its objects. A token that is already"
+                    + " initialised requires its current SO PIN.")
+    static final class Init extends OfToken {
+        @Option(names = "--label", required = true, paramLabel = "TEXT", description = "Token label, at most 32 bytes.")
+        private String label = "";
+
+        @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
+        private @Nullable String soPinFile;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        int call(AdminClient client, int slot) throws CliException {
+            JsonNode found = client.call(AdminOperation.TOKEN_SHOW, slot);
+            boolean exists = found.at("/token/initialized").asBoolean();
+            if (exists) {
+                confirmation.require(() -> TokenText.holds(found) + " This destroys all its objects and its user PIN.");
+            }
+            try (RequestBody body = new RequestBody().put("label", label)) {
+                body.take(
+                        "soPin",
+                        exists
+                                ? SecretSource.read(soPinFile, "SO PIN", "--so-pin-file")
+                                : SecretSource.readNew(soPinFile, "SO PIN", "--so-pin-file"));
+                progress("Initialising the token in slot " + slot + "...");
+                return done(
+                        client.send(AdminOperation.TOKEN_INIT, body, slot),
+                        "The token in slot " + slot + " is initialised. Set its user PIN with 'pin reset'.");
+            }
+        }
+    }
+
+    @Command(
+            name = "force-init",
+            description = {
+                "Initialise a token whose SO PIN is lost, destroying all its objects. The label and the grants stay.",
+                "Another operator must approve this. Then run the command again with the same PINs.",
+                "",
+                "Example: craton-admin token force-init --token payments"
+            })
+    static final class ForceInit extends OfToken {
+        @Mixin
+        private NewPins pins = new NewPins();
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        int call(AdminClient client, int slot) throws CliException {
+            JsonNode found = existing(client, slot);
+            confirmation.require(
+                    () -> TokenText.holds(found) + " This destroys all its objects and replaces both PINs.");
+            try (RequestBody body =
+                    new RequestBody().put("serial", found.at("/token/serial").asText())) {
+                pins.addTo(body);
+                JsonNode changed = client.send(AdminOperation.TOKEN_FORCE_INIT, body, slot);
+                return done(changed, changed.path("words").asText());
+            }
+        }
+    }
+
+    @Command(
+            name = "unlock",
+            description = "Unlock a token PIN for all applications (resets the failed attempt counters). The PIN is"
+                    + " not required and does not change.")
+    static final class Unlock extends OfToken {
+        @Option(
+                names = "--pin",
+                required = true,
+                paramLabel = "user|security-officer",
+                description = "Which PIN to unlock: 'user' or 'security-officer'.")
+        private String pin = "";
+
+        @Override
+        int call(AdminClient client, int slot) throws CliException {
+            try (RequestBody body = new RequestBody().put("pin", pin)) {
+                return done(
+                        client.send(AdminOperation.PIN_UNLOCK, body, slot),
+                        "The " + pin + " PIN of the token in slot " + slot + " is unlocked.");
+            }
+        }
+    }
+
+    @Command(
+            name = "delete",
+            description = {
+                "Delete a token with all its keys, and remove its slot from the grants of applications. No PIN is required,"
+                        + " but another operator must approve it.",
+                "",
+                "Example: craton-admin token delete --token payments"
+            })
+    static final class Delete extends OfToken {
+        @Option(
+                names = "--serial",
+                paramLabel = "SERIAL",
+                description = "Delete the token only if it has this serial number. Implies --yes.")
+        private @Nullable String serial;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        int call(AdminClient client, int slot) throws CliException {
+            String confirmed = serial;
+            if (confirmed == null) {
+                JsonNode found = existing(client, slot);
+                JsonNode grants = found.at("/token/grants/named");
+                confirmation.require(() -> TokenText.holds(found) + " This deletes it permanently"
+                        + (grants.isEmpty() ? "." : ", and removes the grants of " + ClusterText.joined(grants) + "."));
+                confirmed = found.at("/token/serial").asText();
+            }
+            try (RequestBody body = new RequestBody().put("serial", confirmed)) {
+                return done(
+                        client.send(AdminOperation.TOKEN_DESTROY, body, slot),
+                        "The token in slot " + slot + " is deleted, and so are the grants for this slot.");
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.craton.hsm.ops.cli.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.NodeCredential;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.ops.cli.TrainingCertificates;
+import io.craton.hsm.ops.cli.TrainingServer;
+import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the client does when connections break or nodes are down. */
+class AdminClientTest {
+    private static final String DOWN = "https://127.0.0.1:1";
+    private static final String CLOSE = "";
+    private static final String ANSWER = TrainingServer.response("");
+    private static final String TRUNCATED = ANSWER.substring(0, ANSWER.length() - 20);
+    private static final String REPLAY = TrainingServer.response("Idempotency-Replayed: true\r\n");
+    private static final String IN_PROGRESS = "HTTP/1.1 409 Conflict\r\nRetry-After: 1\r\nConnection: close\r\n\r\n";
+    private static final String SEALED = """
+            HTTP/1.1 503 Sealed\r\nConnection: close\r\n\r
+            {"type": "urn:craton-hsm:problem:sealed", "detail": "The node is sealed."}""";
+
+    private static ClientKey key;
+    private static Path authority;
+
+    private final List<List<String>> requests = new CopyOnWriteArrayList<>();
+
+    @BeforeAll
+    static void createCertificates(@TempDir Path directory) throws Exception {
+        key = TrainingCertificates.write(directory);
+        authority = directory.resolve(TrainingCertificates.AUTHORITY);
+    }
+
+    /** Sends these responses in turn, and then repeats the last. */
+    private TrainingServer node(String... responses) throws Exception {
+        return new TrainingServer(key, authority, head -> {
+            requests.add(head);
+            return responses[Math.min(requests.size(), responses.length) - 1];
+        });
+    }
+
+    private static AdminClient client(String... endpoints) throws CliException {
+        return new AdminClient(
+                new ConnectionSettings(List.of(endpoints), authority, Optional.of(key)), Optional.empty());
+    }
+
+    private static JsonNode change(AdminClient client) throws CliException {
+        return client.call(AdminOperation.NODE_DRAIN, "n1");
+    }
+
+    private List<String> sent(String header) {
+        return requests.stream()
+                .flatMap(List::stream)
+                .filter(line -> line.startsWith(header + ": "))
+                .map(line -> line.substring(header.length() + 2))
+                .toList();
+    }
+
+    @Test
+    void repeatsAReadWhoseConnectionBreaksALimitedNumberOfTimes() throws Exception {
+        try (TrainingServer node = node(TRUNCATED, TRUNCATED, ANSWER, TRUNCATED)) {
+            AdminClient client = client(node.endpoint());
+
+            assertThat(client.call(AdminOperation.CLUSTER_SHOW).path("name").asText())
+                    .isEqualTo("training");
+            assertThatThrownBy(() -> client.call(AdminOperation.CLUSTER_SHOW))
+                    .hasMessageContaining("the response is incomplete");
+            assertThat(requests).hasSize(2 * AdminClient.MAX_CONNECTIONS);
+        }
+    }
+
+    @Test
+    void sendsNothingToARevokedKey() throws Exception {
+        String shown = NodeCredential.of(
+                        PemFiles.certificates(key.certificate()).getFirst())
+                .key();
+        try (TrainingServer node = node(ANSWER)) {
+            assertThatThrownBy(() -> change(client(node.endpoint()).distrusting(Set.of(shown))))
+                    .hasMessageContaining("a key that the cluster has revoked");
+            assertThat(sent("Idempotency-Key")).isEmpty();
+        }
+    }
+
+    @Test
+    void fetchesTheLostAnswerToAChange() throws Exception {
+        try (TrainingServer node = node(CLOSE, IN_PROGRESS, REPLAY)) {
+            assertThat(change(client(node.endpoint())).path("name").asText()).isEqualTo("training");
+
+            assertThat(sent("Idempotency-Attempt")).containsExactly("1", "2", "3");
+            assertThat(sent("Idempotency-Key").stream().distinct()).hasSize(1);
+        }
+    }
+
+    @Test
+    void doesNotTakeAChangeElsewhereIfItsNodeHasRestarted() throws Exception {
+        try (TrainingServer restarted = node(CLOSE, SEALED);
+                TrainingServer other = node(ANSWER)) {
+            assertThatThrownBy(() -> change(client(restarted.endpoint(), other.endpoint())))
+                    .hasMessageContaining("may or may not have been made");
+
+            assertThat(sent("Idempotency-Attempt")).containsExactly("1", "2");
+        }
+    }
+
+    @Test
+    void givesTheReasonForEachEndpoint() throws Exception {
+        try (TrainingServer sealed = node(SEALED)) {
+            assertThatThrownBy(() -> change(client(sealed.endpoint(), DOWN)))
+                    .hasMessageContainingAll(
+                            sealed.endpoint() + " (The node is sealed.", DOWN + " (Connection refused");
+        }
+    }
+}

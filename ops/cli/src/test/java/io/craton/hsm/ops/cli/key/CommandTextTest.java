@@ -1,0 +1,115 @@
+package io.craton.hsm.ops.cli.key;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.ops.cli.AdminCli;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.cli.command.YamlText;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests request bodies, PIN input and output formatting. */
+class CommandTextTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @Test
+    void requiresJsonBodyRegardlessOfPinContent() throws Exception {
+        String pin = "a\"b\\c\n\u0001é€😀";
+        try (RequestBody body = new RequestBody().put("n", 3).put("flag", true).secret("pin", pin.toCharArray())) {
+            JsonNode read = JSON.readTree(body.bytes());
+
+            assertThat(read.get("pin").asText()).isEqualTo(pin);
+            assertThat(read.get("n").asInt()).isEqualTo(3);
+            assertThat(read.get("flag").asBoolean()).isTrue();
+        }
+    }
+
+    @Test
+    void yamlKeepsStructureAndQuotesTexts() throws Exception {
+        JsonNode document = JSON.readTree("{\"a\":\"no\",\"b\":[1,{\"c\":null}],\"d\":[],\"e\":{\"f\":true}}");
+
+        assertThat(YamlText.of(document)).isEqualTo("a: \"no\"\nb:\n  - 1\n  -\n    c: null\nd: []\ne:\n  f: true\n");
+    }
+
+    @Test
+    void aLabelCannotMoveTheCursorOrBeginALine() {
+        String table = new TextTable("LABEL").row("x\u001b[2Jy\nz\u202e").toString();
+
+        assertThat(table).isEqualTo("LABEL\nx?[2Jy?z?\n");
+    }
+
+    @Test
+    void aListWarnsOfAKeyThatHidesAllOthersFromOpenSsl() throws Exception {
+        String key = "{\"objects\":[{\"keyType\":\"rsa\"},{\"keyType\":\"%s\"}]}";
+        assertThat(ObjectCommands.hidesKeysFromEngine(JSON.readTree(key.formatted("ec-edwards"))))
+                .isTrue();
+        assertThat(ObjectCommands.hidesKeysFromEngine(JSON.readTree(key.formatted("ec"))))
+                .isFalse();
+    }
+
+    @Test
+    void aPinIsTheFirstLineOfItsFile(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("pin"), "12é4\r\nnot this");
+
+        assertThat(SecretSource.read(file.toString(), "PIN", "--pin-file")).isEqualTo("12é4".toCharArray());
+    }
+
+    @Test
+    void refusesAPinFileThatIsEmptyOrTooLong(@TempDir Path directory) throws Exception {
+        Path empty = Files.writeString(directory.resolve("empty"), "\n");
+        Path tooLong = Files.writeString(directory.resolve("long"), "1".repeat(1_025));
+        Path longest = Files.writeString(directory.resolve("longest"), "1".repeat(1_024));
+
+        assertThat(SecretSource.read(longest.toString(), "PIN", "--pin-file")).hasSize(1_024);
+        assertThat(catchThrowableOfType(
+                                CliException.class, () -> SecretSource.read(empty.toString(), "PIN", "--pin-file"))
+                        .exitCode())
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(catchThrowableOfType(
+                        CliException.class, () -> SecretSource.read(tooLong.toString(), "PIN", "--pin-file")))
+                .hasMessageContaining("1024");
+    }
+
+    @Test
+    void saysInWordsThatAFileIsMissing(@TempDir Path directory) {
+        String missing = directory.resolve("missing").toString();
+
+        assertThat(catchThrowableOfType(CliException.class, () -> SecretSource.read(missing, "PIN", "--pin-file")))
+                .hasMessageEndingWith(missing + ": no such file or directory");
+    }
+
+    @Test
+    void aUsageReportMergesAKeyPairAndGivesNoAllClearAfterAWarning() throws Exception {
+        String text = KeyUsageText.of(JSON.readTree("""
+                {"conclusive": false, "warnings": ["The period is not covered."], "uses": [], "keys": [
+                  {"slot": 0, "token": "web", "handle": "1", "labels": ["tls"]},
+                  {"slot": 0, "token": "web", "handle": "2", "labels": ["tls"]}]}"""));
+
+        assertThat(text)
+                .containsOnlyOnce("Key:")
+                .contains("handles 1, 2", "WARNING: The period is not covered.", "cannot tell")
+                .doesNotContain("no use");
+    }
+
+    @Test
+    void auditVerifySaysThatADirectoryHasNoRecords(@TempDir Path empty) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+
+        int exitCode = AdminCli.commandLine().setOut(out).setErr(out).execute("audit", "verify", empty.toString());
+
+        assertThat(exitCode).isEqualTo(ExitCode.FAILED);
+        assertThat(text.toString()).contains("VERIFICATION FAILED", "No audit records were found");
+    }
+}

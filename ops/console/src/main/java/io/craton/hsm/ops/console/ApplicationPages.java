@@ -1,0 +1,200 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Form;
+import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The list of the registered applications, and the page of each. Thread-safe. */
+final class ApplicationPages implements Area {
+    private static final String LIST = "/applications";
+    private static final String ONE = "/applications/{name}";
+
+    /** The rows have several lines. */
+    private static final int ROWS = 10;
+
+    private static final List<String> LIMITS =
+            List.of("signaturesPerSecond", "operationsPerSecond", "connections", "sessions", "requestMegabytes");
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    ApplicationPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(LIST, this::list);
+        routes.page(ONE, this::show);
+        routes.form(LIST, (request, _) -> create(request));
+        routes.change(Change.of(ONE + "/settings", AdminOperation.APPLICATION_SET, ONE, "Settings saved.")
+                .withBody(ApplicationPages::settings));
+        routes.change(Change.of(ONE + "/credentials", AdminOperation.APPLICATION_SET, ONE, "Credential added.")
+                .withBody(form -> Map.of("addCredentials", List.of(credential(form, "")))));
+        routes.change(Change.of(ONE + "/credentials/remove", AdminOperation.APPLICATION_SET, ONE, "Credential removed.")
+                .withBody(form -> Map.of("removeCredentials", List.of(form.text("credential")))));
+        routes.change(Change.of(ONE + "/grant", AdminOperation.APPLICATION_GRANT, ONE, "Access granted.")
+                .withBody(form -> Map.of("grant", canonical(grant(form)))));
+        routes.change(Change.of(ONE + "/ungrant", AdminOperation.APPLICATION_UNGRANT, ONE, "Grant removed.")
+                .with("grant"));
+        routes.change(Change.of(ONE + "/revoke", AdminOperation.APPLICATION_REVOKE, ONE, "Application revoked."));
+        routes.change(Change.of(ONE + "/delete", AdminOperation.APPLICATION_DELETE, LIST, "Application deleted."));
+    }
+
+    Page list(SignedInRequest request, PageRequest parameters) {
+        Map<String, String> filter = new HashMap<>();
+        parameters.queryParam("key").ifPresent(label -> filter.put("keyLabel", label));
+        String command = "craton-admin application list"
+                + parameters
+                        .queryParam("key")
+                        .map(label -> " --key " + CommandLines.quoted(label))
+                        .orElse("");
+        Frame frame = writer.frame(request, Section.APPLICATIONS, "Applications", command);
+        String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.APPLICATION_LIST_REGISTERED, Map.of(), filter),
+                frame,
+                found -> {
+                    List<JsonNode> rows = found.path("applications")
+                            .valueStream()
+                            .filter(row -> row.path("name")
+                                    .asText()
+                                    .toLowerCase(Locale.ROOT)
+                                    .contains(part))
+                            .toList();
+                    Listing<JsonNode> list = Listing.of(
+                            LIST,
+                            parameters,
+                            rows,
+                            Map.of("name", Listing.byText("name"), "changed", Listing.byText("changedAt")),
+                            "name",
+                            ROWS);
+                    return writer.page(
+                            "applications.jte",
+                            frame,
+                            Map.of(
+                                    "list",
+                                    list,
+                                    "replicated",
+                                    found.path("replicated").asBoolean()));
+                });
+    }
+
+    Page show(SignedInRequest request, PageRequest parameters) {
+        String name = parameters.pathParam("name");
+        Frame frame = writer.frame(
+                request, Section.APPLICATIONS, "Application " + name, ApplicationLinks.command("show", name));
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.APPLICATION_SHOW, Map.of("name", name), Map.of()),
+                frame,
+                application -> writer.page(
+                        "application.jte",
+                        frame,
+                        Map.of(
+                                "application", application,
+                                "grants",
+                                        Listing.of(
+                                                ApplicationLinks.page(name),
+                                                parameters,
+                                                application.path("grants"),
+                                                Map.of(),
+                                                "",
+                                                ROWS / 2),
+                                "tokens", tokens(request))));
+    }
+
+    /** Slot numbers and their texts. Empty if the tokens do not answer, which must not prevent a revocation. */
+    private List<String> tokens(SignedInRequest request) {
+        List<String> options = new ArrayList<>();
+        if (api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of())
+                instanceof Reply.Answered(JsonNode slots)) {
+            for (JsonNode slot : slots.path("slots")) {
+                String label = slot.path("token").path("label").asText("");
+                options.add(slot.path("slot").asText());
+                options.add((label.isEmpty() ? "No token yet" : label) + " (slot "
+                        + slot.path("slot").asText() + ")");
+            }
+        }
+        return options;
+    }
+
+    private FormResult create(SignedInRequest request) {
+        String name = request.form().text("name").strip();
+        Change change = Change.of(LIST, AdminOperation.APPLICATION_CREATE, LIST, "")
+                .withBody(form -> Map.of(
+                        "name",
+                        name,
+                        "description",
+                        form.text("description"),
+                        "credentials",
+                        List.of(credential(form, name))));
+        Reply reply = change.ask(api, request, Map.of());
+        return FormResult.of(
+                reply,
+                "Application registered. It has no access until you grant it.",
+                reply instanceof Reply.Answered ? ApplicationLinks.page(name) : LIST);
+    }
+
+    /** @param commonName used if the form has none */
+    private static String credential(Form form, String commonName) {
+        String kind = form.text("kind");
+        String value = form.text(kind).strip();
+        return kind + ":" + (value.isEmpty() && kind.equals("cn") ? commonName : value);
+    }
+
+    /** The text of a grant. Values are quoted, so that they cannot add fields. */
+    static String grant(Form form) {
+        String keys = switch (form.text("keys")) {
+            case "all" -> "keys=all";
+            case "id" -> field("id", form.text("id"));
+            case "attribute" -> field(form.text("attribute").replaceAll("[^a-z0-9-]", ""), form.text("value"));
+            default -> field("label", form.text("label"));
+        };
+        return field("slot", form.text("slot")) + " " + keys + " "
+                + field("allow", String.join(",", form.texts("allow")));
+    }
+
+    /** The audit log gets the same text as from the command line. The API explains an invalid grant. */
+    private static String canonical(String grant) {
+        try {
+            return Grant.parse(grant).text();
+        } catch (IllegalArgumentException e) {
+            return grant;
+        }
+    }
+
+    private static String field(String name, String value) {
+        return name + "=\"" + value.replace("\"", "\"\"") + '"';
+    }
+
+    /** An empty field removes the limit. Anything but a number is passed on for the API to refuse. */
+    private static Map<String, Object> settings(Form form) {
+        Map<String, Object> body = new HashMap<>(Map.of("description", form.text("description")));
+        for (String limit : LIMITS) {
+            String text = form.text(limit).isBlank() ? "0" : form.text(limit).strip();
+            body.put(limit, text.matches("\\d{1,9}") ? (Object) Integer.valueOf(text) : text);
+        }
+        return body;
+    }
+}

@@ -1,0 +1,65 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import java.util.List;
+import java.util.Map;
+
+/** The page of approval requests. Thread-safe. */
+final class ApprovalPages implements Area {
+    /** On a phone, a request takes a third of the screen. */
+    private static final int PAGE_SIZE = 6;
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    ApprovalPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/approvals", this::approvals);
+        routes.change(Change.of("/approvals/{approval}/approve", AdminOperation.APPROVAL_APPROVE, "/approvals", ""));
+        routes.change(Change.of("/approvals/{approval}/deny", AdminOperation.APPROVAL_DENY, "/approvals", ""));
+    }
+
+    private Page approvals(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
+        boolean closed = parameters.queryParam("show").filter("closed"::equals).isPresent();
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.APPROVAL_LIST, Map.of(), Map.of()), frame, found -> {
+                    List<JsonNode> shown = found.path("approvals")
+                            .valueStream()
+                            .filter(approval -> approval.path("open").asBoolean() != closed)
+                            .sorted(Listing.byText("askedAt").reversed())
+                            .toList();
+                    return writer.page(
+                            "approvals.jte",
+                            frame,
+                            Map.of(
+                                    "closed",
+                                    closed,
+                                    "approvable",
+                                    found.path("approvable")
+                                            .valueStream()
+                                            .map(JsonNode::asText)
+                                            .toList(),
+                                    "approvals",
+                                    Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE)));
+                });
+    }
+}

@@ -1,0 +1,149 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.formats.record.AuditRecord;
+import io.craton.hsm.formats.record.RecordFormat;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.route.Cursor;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The records of all nodes, their export, and the integrity status of the logs. Thread-safe. */
+final class AuditPages implements Area {
+    /** Rows have several lines on a phone. */
+    static final int ROWS = 12;
+
+    /** An export is built in memory. The command line has no limit. */
+    static final int MAX_EXPORTED = 10_000;
+
+    private static final Duration SEARCH_TIME = Duration.ofSeconds(3);
+    private static final Duration EXPORT_TIME = Duration.ofSeconds(10);
+    private static final List<String> FILTERS =
+            List.of("key", "application", "operator", "token", "operation", "result", "node", "slot", "object");
+    private static final List<String> TIMES = List.of("since", "until");
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    AuditPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/audit", this::audit);
+        routes.page("/audit/export", this::export);
+        routes.page("/audit/integrity", this::integrity);
+    }
+
+    Page audit(SignedInRequest request, PageRequest parameters) {
+        Map<String, String> query = query(request, parameters);
+        Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.of("audit search", query));
+        Map<String, String> shown = new HashMap<>(parameters.query());
+        shown.entrySet()
+                .removeIf(it ->
+                        it.getValue().isEmpty() || !FILTERS.contains(it.getKey()) && !TIMES.contains(it.getKey()));
+        boolean follows = parameters.queryParam(PageRequest.FOLLOW).isPresent();
+        parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
+        return search(request, frame, query, ROWS, SEARCH_TIME, found -> {
+            Map<String, Object> values = Map.of("found", found, "query", shown, "paged", query.containsKey("cursor"));
+            return parameters.part()
+                    ? writer.page("audit-records.jte", frame, values)
+                    : writer.page(
+                            "audit.jte",
+                            frame,
+                            PageWriter.with(values, Map.of("follows", follows, "tree", tree(request))));
+        });
+    }
+
+    Page export(SignedInRequest request, PageRequest parameters) {
+        Map<String, String> query = query(request, parameters);
+        Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.of("audit search", query));
+        RecordFormat format = Arrays.stream(RecordFormat.values())
+                .filter(it -> it.name().equals(parameters.queryParam("format").orElse("")))
+                .findFirst()
+                .orElse(RecordFormat.csv);
+        return search(request, frame, query, MAX_EXPORTED, EXPORT_TIME, found -> {
+            StringBuilder text = new StringBuilder(format.header());
+            found.records().forEach(record -> text.append(format.text(record)).append('\n'));
+            boolean isComplete = found.next().isEmpty() && found.gaps().isEmpty();
+            return Page.download(
+                    (isComplete ? "audit." : "audit-incomplete.") + format.name(),
+                    "text/plain; charset=utf-8",
+                    text.toString());
+        });
+    }
+
+    Page integrity(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.AUDIT);
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.AUDIT_STATUS, Map.of(), Map.of()),
+                frame,
+                tree -> writer.page("audit-integrity.jte", frame, Map.of("tree", tree)));
+    }
+
+    /** The filters as the API and the command line name them. The API rejects a time that is malformed. */
+    private static Map<String, String> query(SignedInRequest request, PageRequest parameters) {
+        Map<String, String> query = new LinkedHashMap<>();
+        FILTERS.forEach(name -> parameters.queryParam(name).ifPresent(value -> query.put(name, value)));
+        TIMES.forEach(name -> parameters
+                .queryParam(name)
+                .ifPresent(value -> query.put(
+                        name,
+                        request.times().parse(value).map(Instant::toString).orElse(value))));
+        return query;
+    }
+
+    /** A page of the API may be short, so this reads several. */
+    private Page search(
+            SignedInRequest request,
+            Frame frame,
+            Map<String, String> filters,
+            int limit,
+            Duration time,
+            Function<FoundRecords, Page> page) {
+        long from = System.nanoTime();
+        Map<String, String> query = new HashMap<>(filters);
+        List<AuditRecord> records = new ArrayList<>();
+        while (true) {
+            query.put("limit", Integer.toString(Math.min(Cursor.MAX_LIMIT, limit - records.size())));
+            Reply reply = api.get(request.caller(), AdminOperation.AUDIT_SEARCH_CLUSTER, Map.of(), query);
+            JsonNode found = reply.answer().orElse(MissingNode.getInstance());
+            found.path("records")
+                    .forEach(entry -> AuditRecord.parse(
+                                    entry.path("line").asText().getBytes(StandardCharsets.UTF_8))
+                            .ifPresent(records::add));
+            if (!found.has("next") || records.size() >= limit || System.nanoTime() - from > time.toNanos()) {
+                return writer.answered(reply, frame, last -> page.apply(FoundRecords.of(records, last)));
+            }
+            query.put("cursor", found.path("next").asText());
+        }
+    }
+
+    /** Returns a missing node if the tree is unavailable, for example without a quorum. The records are still shown. */
+    private JsonNode tree(SignedInRequest request) {
+        Reply reply = api.get(request.caller(), AdminOperation.AUDIT_STATUS, Map.of(), Map.of());
+        return reply.answer().orElse(MissingNode.getInstance());
+    }
+}

@@ -1,0 +1,64 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import java.util.List;
+import java.util.Map;
+
+/** The page of operator certificates. Thread-safe. */
+final class CertificatePages implements Area {
+    private static final String PATH = "/operators/certificates";
+    private static final int PAGE_SIZE = 12;
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    CertificatePages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(PATH, this::certificates);
+        routes.change(Change.of(PATH + "/enrol", AdminOperation.OPERATOR_CERTIFICATE_CREATE, PATH, "")
+                .with("name", "certificate"));
+        routes.change(Change.of(PATH + "/revoke", AdminOperation.OPERATOR_CERTIFICATE_REVOKE, PATH, "")
+                .with("name", "serial"));
+    }
+
+    private Page certificates(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.OPERATORS, "Operators", "craton-admin operator certificate list");
+        boolean revoked =
+                parameters.queryParam("show").filter("revoked"::equals).isPresent();
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of(), Map.of()),
+                frame,
+                found -> {
+                    List<JsonNode> rows = found.path(revoked ? "revocations" : "certificates")
+                            .valueStream()
+                            .filter(row -> !row.path("state").asText().equals("revoked"))
+                            .toList()
+                            .reversed();
+                    return writer.page(
+                            "operator-certificates.jte",
+                            frame,
+                            Map.of(
+                                    "revoked",
+                                    revoked,
+                                    "list",
+                                    Listing.of(PATH, parameters, rows, Map.of(), "", PAGE_SIZE)));
+                });
+    }
+}

@@ -1,0 +1,120 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Format;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.util.List;
+import java.util.Map;
+
+/** The cluster-wide pages: nodes and self-tests. Thread-safe. */
+final class ClusterPages implements Area {
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    ClusterPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/nodes", (request, _) -> nodes(request));
+        routes.page("/nodes/certificates", (request, _) -> certificates(request));
+        routes.page("/nodes/cluster-key", (request, _) -> clusterKey(request));
+        routes.page("/self-tests", this::selfTests);
+        routes.change(Change.of(
+                "/self-tests/run",
+                AdminOperation.SELF_TEST_RUN,
+                "/self-tests",
+                "The self-tests of this node have run again."));
+        routes.change(Change.of("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE, "/nodes", "Cluster upgraded."));
+        routes.change(Change.of("/nodes/{node}/drain", AdminOperation.NODE_DRAIN, "/nodes", "Drain setting changed.")
+                .with(List.of("draining"), List.of("draining")));
+        routes.change(Change.of(
+                        "/groups/{group}/leader",
+                        AdminOperation.GROUP_TRANSFER_LEADERSHIP,
+                        "/nodes",
+                        "Leadership transferred.")
+                .with("node"));
+        routes.change(Change.of("/nodes/add", AdminOperation.NODE_ADD, "/nodes", "")
+                .with(List.of("name", "host", "raftPort", "actorPort"), List.of("raftPort", "actorPort")));
+        routes.change(Change.of("/nodes/{node}/remove", AdminOperation.NODE_REMOVE, "/nodes", "")
+                .withBody(form -> Map.of("force", form.text("force").equals("true"))));
+    }
+
+    Page nodes(SignedInRequest request) {
+        Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CLUSTER);
+        return writer.answered(
+                get(request, AdminOperation.CLUSTER_SHOW),
+                frame,
+                value -> writer.page("nodes.jte", frame, Map.of("cluster", value)));
+    }
+
+    private Page clusterKey(SignedInRequest request) {
+        Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.KEY_PROTECTION);
+        return writer.answered(
+                get(request, AdminOperation.CLUSTER_KEY_PROTECTION_SHOW),
+                frame,
+                value -> writer.page("cluster-key.jte", frame, Map.of("protection", value)));
+    }
+
+    private Page certificates(SignedInRequest request) {
+        Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CERTIFICATES);
+        return writer.answered(
+                get(request, AdminOperation.CLUSTER_SHOW),
+                frame,
+                value -> writer.answered(
+                        get(request, AdminOperation.CLIENT_CERTIFICATE_LIST),
+                        frame,
+                        clients -> writer.page(
+                                "node-certificates.jte", frame, Map.of("cluster", value, "clients", clients))));
+    }
+
+    /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */
+    private Page selfTests(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.SELF_TESTS, "Self-tests", CommandLines.SELF_TESTS);
+        return writer.answered(get(request, AdminOperation.SELF_TEST_LIST), frame, value -> {
+            JsonNode backends = firstReachable(value.path("nodes")).path("backends");
+            JsonNode tests = Format.named(
+                            backends, parameters.queryParam("backend").orElse(""))
+                    .path("tests");
+            return writer.page(
+                    "self-tests.jte",
+                    frame,
+                    Map.of(
+                            "report",
+                            value,
+                            "backends",
+                            backends,
+                            "list",
+                            Listing.of("/self-tests", parameters, tests, Map.of(), "")));
+        });
+    }
+
+    private static JsonNode firstReachable(JsonNode nodes) {
+        for (JsonNode node : nodes) {
+            if (node.path("answers").asBoolean()) {
+                return node;
+            }
+        }
+        return MissingNode.getInstance();
+    }
+
+    private Reply get(SignedInRequest request, AdminOperation operation) {
+        return api.get(request.caller(), operation, Map.of(), Map.of());
+    }
+}

@@ -1,0 +1,74 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The mechanisms by family: those in use, or the catalogue. Thread-safe. */
+final class MechanismPages implements Area {
+    private static final String IN_USE = "/mechanisms";
+    private static final String ALL = "/mechanisms/all";
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    MechanismPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(IN_USE, (request, parameters) -> page(request, parameters, IN_USE));
+        routes.page(ALL, (request, parameters) -> page(request, parameters, ALL));
+    }
+
+    private Page page(SignedInRequest request, PageRequest parameters, String path) {
+        boolean inUse = path.equals(IN_USE);
+        Frame frame = writer.frame(
+                request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS + (inUse ? " --in-use" : ""));
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.MECHANISM_LIST, Map.of(), Map.of()), frame, value -> {
+                    List<JsonNode> all = value.path("mechanisms").valueStream().toList();
+                    List<JsonNode> shown = all.stream()
+                            .filter(each -> inUse ? !each.path("uses").isEmpty() : matches(each, parameters))
+                            .sorted(Comparator.comparing(MechanismFamily::of))
+                            .toList();
+                    return writer.page(
+                            "mechanisms.jte",
+                            frame,
+                            Map.of(
+                                    "all",
+                                    all,
+                                    "inUse",
+                                    inUse,
+                                    "list",
+                                    Listing.of(path, parameters, shown, Map.of(), "")));
+                });
+    }
+
+    private static boolean matches(JsonNode mechanism, PageRequest parameters) {
+        Optional<String> part =
+                parameters.queryParam("name").map(text -> text.strip().toUpperCase(Locale.ROOT));
+        return part.map(("CKM_" + mechanism.path("name").asText())::contains).orElse(true)
+                && parameters
+                        .queryParam("family")
+                        .map(MechanismFamily.of(mechanism).name()::equals)
+                        .orElse(true);
+    }
+}

@@ -1,0 +1,218 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Form;
+import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The pages about operators: sign-ins, roles, permissions, providers and rules. Thread-safe. */
+final class OperatorPages implements Area {
+    private static final String ROLES = "/operators/roles";
+    private static final String PROVIDERS = "/operators/providers";
+    private static final String RULES = "/operators/rules";
+
+    /** The fields of the provider form. */
+    private static final List<String> PROVIDER_FIELDS = List.of(
+            "provider",
+            "kind",
+            "servers",
+            "security",
+            "accountDn",
+            "peopleBase",
+            "nameAttribute",
+            "objectClass",
+            "groupsBase",
+            "memberAttribute",
+            "maxDepth",
+            "issuer",
+            "clientId",
+            "redirect",
+            "nameClaim",
+            "groupsClaim",
+            "scopes",
+            "authorities",
+            "secret");
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    OperatorPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/operators", this::signIns);
+        routes.page(ROLES, this::roles);
+        routes.page("/operators/permissions", this::permissions);
+        routes.page(PROVIDERS, this::providers);
+        routes.page(RULES, this::rules);
+        for (AdminOperation operation : List.of(
+                AdminOperation.OPERATOR_UNLOCK,
+                AdminOperation.OPERATOR_ALLOW_ENROLMENT,
+                AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
+                AdminOperation.OPERATOR_END_SESSIONS)) {
+            routes.change(change(operation, "/operators").with(List.of("provider", "name", "hours"), List.of("hours")));
+        }
+        routes.change(change(AdminOperation.ROLE_GRANT, ROLES).withBody(OperatorPages::assignment));
+        routes.change(change(AdminOperation.ROLE_REVOKE, ROLES).withBody(OperatorPages::assignment));
+        routes.change(Change.of(
+                "/providers/{provider}/test", AdminOperation.PROVIDER_TEST, PROVIDERS, "The provider works."));
+        routes.form(PROVIDERS + "/save", (request, _) -> saveProvider(request));
+        routes.change(change(AdminOperation.PROVIDER_REMOVE, PROVIDERS).with("provider"));
+        routes.change(change(AdminOperation.SIGN_IN_POLICY_SET, RULES).withBody(OperatorPages::policy));
+        routes.change(change(AdminOperation.APPROVAL_RULE_SET, RULES)
+                .with(List.of("operation", "approvers"), List.of("approvers")));
+    }
+
+    private static Change change(AdminOperation operation, String next) {
+        return Change.of(operation.path().replace("/api/v1", ""), operation, next, "");
+    }
+
+    private static Map<String, Object> assignment(Form form) {
+        return Map.of(
+                "provider",
+                form.text("provider"),
+                form.text("type").equals("group") ? "group" : "name",
+                form.text("assignee"),
+                "roles",
+                form.texts("roles"));
+    }
+
+    private static Map<String, Object> policy(Form form) {
+        return Map.of(
+                "idleMinutes", form.text("idleMinutes"),
+                "absoluteMinutes", form.text("absoluteMinutes"),
+                "secondFactorRoles", form.texts("roles"),
+                "certificateSecondFactor", form.text("certificateSecondFactor"));
+    }
+
+    /** Tests the connection first, and keeps the form open if the test fails. */
+    private FormResult saveProvider(SignedInRequest request) {
+        if (request.form().text("skipTest").isEmpty()) {
+            Reply test = providerChange(AdminOperation.PROVIDER_TEST_SETTINGS).ask(api, request, Map.of());
+            if (!(test instanceof Reply.Answered(JsonNode check))) {
+                return FormResult.of(test, "", PROVIDERS);
+            }
+            if (!check.path("ok").asBoolean()) {
+                return new FormResult.Rejected(
+                        "The connection test failed; nothing was saved",
+                        check.path("words").asText(),
+                        PROVIDERS);
+            }
+        }
+        return providerChange(AdminOperation.PROVIDER_SET).make(api, request, Map.of());
+    }
+
+    private static Change providerChange(AdminOperation operation) {
+        return change(operation, PROVIDERS).with(PROVIDER_FIELDS, List.of("maxDepth"));
+    }
+
+    private Reply get(SignedInRequest request, AdminOperation operation) {
+        return api.get(request.caller(), operation, Map.of(), Map.of());
+    }
+
+    private Frame frame(SignedInRequest request, String command) {
+        return writer.frame(request, Section.OPERATORS, "Operators", command);
+    }
+
+    /** Sign-ins are shown only to operators who may end them. */
+    private Page signIns(SignedInRequest request, PageRequest parameters) {
+        Frame frame = frame(request, CommandLines.OPERATORS);
+        Map<String, String> query = new HashMap<>(Map.of("limit", String.valueOf(Listing.PAGE_SIZE / 2)));
+        parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
+        Reply signIns = request.may(AdminOperation.OPERATOR_LIST)
+                ? api.get(request.caller(), AdminOperation.OPERATOR_LIST, Map.of(), query)
+                : new Reply.Answered(MissingNode.getInstance());
+        return writer.answered(
+                get(request, AdminOperation.PROVIDER_LIST),
+                frame,
+                providers -> writer.answered(
+                        signIns,
+                        frame,
+                        operators -> writer.page(
+                                "operators.jte",
+                                frame,
+                                Map.of("providers", providers.path("providers"), "operators", operators))));
+    }
+
+    private Page roles(SignedInRequest request, PageRequest parameters) {
+        Frame frame = frame(request, "craton-admin operator roles");
+        return writer.answered(
+                get(request, AdminOperation.PROVIDER_LIST),
+                frame,
+                providers -> writer.answered(
+                        get(request, AdminOperation.ROLE_LIST),
+                        frame,
+                        roles -> writer.page(
+                                "operator-roles.jte",
+                                frame,
+                                Map.of(
+                                        "providers", providers.path("providers"),
+                                        "list",
+                                                Listing.of(
+                                                        ROLES, parameters, roles.path("assignments"), Map.of(), "")))));
+    }
+
+    private Page permissions(SignedInRequest request, PageRequest parameters) {
+        Frame frame = frame(request, "craton-admin operator roles --permissions");
+        return writer.answered(
+                get(request, AdminOperation.ROLE_LIST),
+                frame,
+                roles -> writer.page("operator-permissions.jte", frame, Map.of("roles", roles)));
+    }
+
+    private Page providers(SignedInRequest request, PageRequest parameters) {
+        Frame frame = frame(request, "craton-admin operator providers");
+        return writer.answered(
+                get(request, AdminOperation.PROVIDER_LIST),
+                frame,
+                found -> writer.page("operator-providers.jte", frame, Map.of("providers", found.path("providers"))));
+    }
+
+    private Page rules(SignedInRequest request, PageRequest parameters) {
+        Frame frame = frame(request, "craton-admin approval rules");
+        return writer.answered(
+                get(request, AdminOperation.SIGN_IN_POLICY_SHOW),
+                frame,
+                policy -> writer.answered(
+                        get(request, AdminOperation.APPROVAL_RULE_LIST),
+                        frame,
+                        rules -> writer.page(
+                                "operator-rules.jte",
+                                frame,
+                                Map.of(
+                                        "policy", policy,
+                                        "all", rules.path("rules"),
+                                        "list",
+                                                Listing.of(
+                                                        RULES,
+                                                        parameters,
+                                                        rules.path("rules")
+                                                                .valueStream()
+                                                                .filter(rule -> rule.path("approvers")
+                                                                                .asInt()
+                                                                        > 0)
+                                                                .toList(),
+                                                        Map.of(),
+                                                        "")))));
+    }
+}

@@ -1,0 +1,85 @@
+package io.craton.hsm.ops.console;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import java.util.List;
+import java.util.Map;
+
+/** The pages for tokens. Thread-safe. */
+final class TokenPages implements Area {
+    /** Number of entries per page of a list. */
+    static final String LIMIT = "50";
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    TokenPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page("/slots", this::slots);
+        routes.page("/slots/{slot}", (request, parameters) -> slot(request, parameters.pathParam("slot")));
+        routes.change(Change.of("/slots/create", AdminOperation.TOKEN_CREATE, "/slots", "")
+                .with(List.of("label", "soPin", "userPin", "minPinLength"), List.of("minPinLength")));
+        routes.change(change("rename", AdminOperation.TOKEN_RENAME, "").with("label"));
+        routes.change(change("initialise", AdminOperation.TOKEN_INIT, "Token initialised. Now set its user PIN.")
+                .with("label", "soPin"));
+        routes.change(change("force-init", AdminOperation.TOKEN_FORCE_INIT, "").with("serial", "soPin", "userPin"));
+        routes.change(
+                change("user-pin", AdminOperation.PIN_RESET, "User PIN set.").with("soPin", "newPin"));
+        routes.change(change("so-pin", AdminOperation.PIN_CHANGE_SO, "SO PIN changed.")
+                .with("soPin", "newPin"));
+        routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
+                .with(List.of("minPinLength"), List.of("minPinLength")));
+        routes.change(
+                change("unlock", AdminOperation.PIN_UNLOCK, "PIN unlocked.").with("pin"));
+        routes.change(Change.of("/slots/{slot}/blank", AdminOperation.TOKEN_DESTROY, "/slots", "Token deleted.")
+                .with("serial"));
+    }
+
+    private static Change change(String action, AdminOperation operation, String done) {
+        return Change.of("/slots/{slot}/" + action, operation, "/slots/{slot}", done);
+    }
+
+    private Page slots(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()), frame, value -> {
+                    List<TokenRow> all =
+                            value.path("slots").valueStream().map(TokenRow::new).toList();
+                    List<TokenRow> tokens =
+                            all.stream().filter(row -> !row.isEmpty()).toList();
+                    return writer.page(
+                            "slots.jte",
+                            frame,
+                            Map.of(
+                                    "tokens",
+                                    Listing.of("/slots", parameters, tokens, Map.of(), ""),
+                                    "empty",
+                                    (long) all.size() - tokens.size()));
+                });
+    }
+
+    private Page slot(SignedInRequest request, String slot) {
+        Frame frame = writer.frame(request, Section.TOKENS, "Token", CommandLines.TOKENS);
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of()), frame, value -> {
+                    TokenRow row = new TokenRow(value);
+                    return writer.page("slot.jte", frame.titled(row.name(), row.cli("token show")), Map.of("row", row));
+                });
+    }
+}

@@ -1,0 +1,137 @@
+package io.craton.hsm.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import gg.jte.ContentType;
+import gg.jte.TemplateEngine;
+import gg.jte.output.StringOutput;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Assets;
+import io.craton.hsm.ops.console.page.CsrfGuard;
+import io.craton.hsm.ops.console.page.Form;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Response;
+import io.craton.hsm.ops.http.BrowserOrigin;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
+import io.craton.hsm.ops.listener.HttpsServer;
+import io.craton.hsm.ops.listener.ListenerSettings;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/**
+ * The form for a passphrase or a share. It needs no sign-in and no form token, because it uses no cookie or certificate
+ * that another site could borrow. Thread-safe.
+ */
+public final class UnsealPage {
+    static final String PATH = "/unseal";
+
+    private final RouteCaller api;
+    private final BiFunction<String, Map<String, Object>, String> templates;
+    private final Supplier<String> waitingFor;
+
+    /** @param waitingFor empty on a running node */
+    UnsealPage(
+            RouteCaller api, BiFunction<String, Map<String, Object>, String> templates, Supplier<String> waitingFor) {
+        this.api = api;
+        this.templates = templates;
+        this.waitingFor = waitingFor;
+    }
+
+    /**
+     * Starts the console of a sealed node, which has only this page.
+     *
+     * @throws IOException with a one-line message, see {@link HttpsServer#start}
+     */
+    public static HttpsServer serveAlone(
+            ListenerSettings settings, RouteCaller api, String cluster, String node, Supplier<String> waitingFor)
+            throws IOException {
+        Assets assets = Assets.load();
+        TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
+        Map<String, Object> fixed = Map.of("cluster", cluster, "node", node, "assets", assets);
+        UnsealPage page = new UnsealPage(
+                api,
+                (template, values) -> {
+                    StringOutput out = new StringOutput();
+                    engine.render(template, PageWriter.with(values, fixed), out);
+                    return out.toString();
+                },
+                waitingFor);
+        return HttpsServer.start("console", settings, config -> {
+            assets.addTo(config);
+            page.addTo(config);
+            config.routes.addHttpHandler(HandlerType.GET, "*", UnsealPage::toForm);
+            config.routes.addHttpHandler(HandlerType.POST, "*", UnsealPage::toForm);
+        });
+    }
+
+    private static void toForm(Context context) {
+        if (PageRequest.isPart(context)) {
+            Response.text(context, 503, "This node is sealed.");
+        } else {
+            Response.redirect(context, PATH);
+        }
+    }
+
+    void addTo(JavalinConfig config) {
+        config.routes.addHttpHandler(HandlerType.GET, PATH, context -> show(context, 200, "", true, Optional.empty()));
+        config.routes.addHttpHandler(HandlerType.POST, PATH, this::submit);
+    }
+
+    private void submit(Context context) throws IOException {
+        try (Form form = CsrfGuard.read(context).orElseGet(Form::new)) {
+            if (!BrowserOrigin.isOwn(context.req())) {
+                show(
+                        context,
+                        403,
+                        "",
+                        true,
+                        Optional.of("The form did not come from this console. Nothing was changed."));
+                return;
+            }
+            UnauthenticatedCaller caller = new UnauthenticatedCaller(context.ip(), List.of(), Optional.empty());
+            switch (api.post(caller, AdminOperation.UNSEAL, form.json(List.of("secret"), List.of()))) {
+                case Reply.Answered(JsonNode progress) ->
+                    show(
+                            context,
+                            200,
+                            progress.path("words").asText(),
+                            !progress.path("sealed").isEmpty(),
+                            Optional.empty());
+                case Reply.Refused refused -> show(context, refused.status(), "", true, Optional.of(refused.detail()));
+            }
+        }
+    }
+
+    private void show(Context context, int status, String done, boolean needsMore, Optional<String> problem) {
+        Map<String, Object> values = Map.of(
+                "waitingFor",
+                needsMore ? waitingFor.get() : "",
+                "done",
+                done,
+                "needsMore",
+                needsMore,
+                "problem",
+                problem,
+                "recipients",
+                recipients(context));
+        Response.html(context, new Page(status, templates.apply("unseal.jte", values)));
+    }
+
+    /** The other nodes that can receive the secret. Empty if this node's key file is not protected. */
+    private List<JsonNode> recipients(Context context) {
+        UnauthenticatedCaller caller = new UnauthenticatedCaller(context.ip(), List.of(), Optional.empty());
+        return api.get(caller, AdminOperation.UNSEAL_RECIPIENTS, Map.of()) instanceof Reply.Answered(JsonNode answer)
+                ? answer.path("others").valueStream().toList()
+                : List.of();
+    }
+}

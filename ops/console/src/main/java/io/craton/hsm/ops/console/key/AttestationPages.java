@@ -1,0 +1,85 @@
+package io.craton.hsm.ops.console.key;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.console.page.TextResult;
+import io.craton.hsm.ops.http.RouteCaller;
+import java.util.List;
+import java.util.Map;
+
+/** The page of the attestation key, and the forms that sign statements and certificates for a key. Thread-safe. */
+public final class AttestationPages implements Area {
+    private static final String PATH = "/attestation";
+    private static final String KEY = "/slots/{slot}/keys/{key}";
+    static final String KEY_VIEW = KEY + "?view=attestation";
+
+    private static final Change CSR = Change.of(PATH + "/csr", AdminOperation.ATTESTATION_KEY_CSR, PATH, "")
+            .with("subject");
+    private static final Change SELF_SIGN = Change.of(
+                    KEY + "/self-sign", AdminOperation.KEY_SELF_SIGN, KEY + "?view=certificates", "Certificate issued.")
+            .with(List.of("subject", "names", "days", "authority"), List.of("days", "authority"));
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    public AttestationPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(PATH, this::page);
+        routes.form(
+                CSR.path(),
+                (request, _) -> new TextResult(
+                                "Certificate request of the attestation key",
+                                "Send this request to your CA. The certificate must have the requested extensions.",
+                                "csr",
+                                "attestation.csr")
+                        .show(api, writer, request, CSR, Map.of(), "craton-admin attest csr"));
+        routes.change(
+                Change.of(PATH + "/certify", AdminOperation.ATTESTATION_KEY_CERTIFY, PATH, "Attestation key certified.")
+                        .with(List.of("chain", "selfSigned"), List.of("selfSigned")));
+        KeyForms.inToken(routes, SELF_SIGN, (request, path) -> SELF_SIGN.make(api, request, path));
+        statement(routes, "attest", AdminOperation.KEY_ATTEST, "Key attestation");
+        statement(routes, "usage-statement", AdminOperation.KEY_USAGE_STATEMENT, "Usage statement");
+    }
+
+    private Page page(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.ATTESTATION, "Attestation", "craton-admin attest status");
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.ATTESTATION_KEY_SHOW, Map.of(), Map.of()),
+                frame,
+                status -> writer.page("attestation.jte", frame, Map.of("status", status)));
+    }
+
+    private void statement(Routes routes, String command, AdminOperation operation, String title) {
+        Change change = Change.of(KEY + "/" + command, operation, KEY_VIEW, "").with("nonce");
+        TextResult result = new TextResult(
+                title,
+                "Give this file to the verifier, who checks it with \"craton-admin attest verify\". It is not stored.",
+                "statement",
+                "statement.pem");
+        KeyForms.inToken(routes, change, (request, path) -> {
+            String nonce = request.form().text("nonce");
+            return result.show(
+                    api,
+                    writer,
+                    request,
+                    change,
+                    path,
+                    CommandLines.key(command, path.getOrDefault("slot", ""), path.getOrDefault("key", ""))
+                            + (nonce.isEmpty() ? "" : " --nonce=" + CommandLines.quoted(nonce)));
+        });
+    }
+}

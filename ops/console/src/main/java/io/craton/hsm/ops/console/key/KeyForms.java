@@ -1,0 +1,214 @@
+package io.craton.hsm.ops.console.key;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.console.page.TextResult;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The forms that open a token and change its keys. Thread-safe. */
+public final class KeyForms implements Area {
+    private static final String KEYS = "/slots/{slot}/keys";
+    private static final String KEY = KEYS + "/{key}";
+
+    private static final Change OPEN = Change.of(
+                    "/slots/{slot}/open", AdminOperation.TOKEN_SESSION_OPEN, KEYS, "Token opened.")
+            .with("pin");
+    private static final Change GENERATE = Change.of(
+                    "/slots/{slot}/generate", AdminOperation.KEY_GENERATE, KEYS, "Key generated.")
+            .with(
+                    List.of("type", "label", "id", "bits", "curve", "usage", "parameters", "extractable"),
+                    List.of("bits", "extractable"));
+    private static final Change IMPORT = Change.of("/slots/{slot}/import", AdminOperation.KEY_IMPORT, KEYS, "")
+            .with(
+                    List.of("pem", "file", "password", "alias", "label", "id", "usage", "exportable"),
+                    List.of("exportable"));
+    private static final Change EXPORT = Change.of(KEY + "/export", AdminOperation.KEY_EXPORT, KEY, "")
+            .with(List.of("format", "password", "certificatesOnly"), List.of("certificatesOnly"));
+    private static final Change ADD_CERTIFICATE = Change.of(
+                    KEY + "/certificates", AdminOperation.KEY_IMPORT, KEY + "?view=certificates", "")
+            .with("pem", "key");
+    private static final Change CSR = Change.of(KEY + "/csr", AdminOperation.KEY_CSR, KEY + "?view=certificates", "")
+            .with("subject", "names");
+    private static final Change SET_LIMIT = Change.of(
+                    KEY + "/limits", AdminOperation.KEY_LIMIT_SET, KEY + "?view=limits", "Limit set.")
+            .with(
+                    List.of("operation", "total", "perDay", "used", "usedToday"),
+                    List.of("total", "perDay", "used", "usedToday"));
+    private static final Change REMOVE_LIMIT =
+            Change.of(KEY + "/limits/remove", AdminOperation.KEY_LIMIT_REMOVE, KEY + "?view=limits", "Limit removed.");
+    private static final Change DESTROY =
+            Change.of(KEY + "/destroy", AdminOperation.OBJECT_DESTROY, KEYS, "Destroyed.");
+    private static final Change REMOVE_CERTIFICATE = Change.of(
+            KEY + "/certificates/{object}/destroy",
+            AdminOperation.OBJECT_DESTROY,
+            KEY + "?view=certificates",
+            "Certificate destroyed.");
+
+    private static final List<Change> STATES = List.of(
+            Change.of(KEY + "/suspend", AdminOperation.KEY_SUSPEND, KEY, "Key suspended.")
+                    .with("reason"),
+            Change.of(KEY + "/activate", AdminOperation.KEY_ACTIVATE, KEY, "Key activated.")
+                    .with("reason"),
+            Change.of(KEY + "/deactivate", AdminOperation.KEY_DEACTIVATE, KEY, "Key deactivated.")
+                    .with("reason"),
+            Change.of(KEY + "/compromise", AdminOperation.KEY_COMPROMISE, KEY, "Key marked as compromised.")
+                    .with("reason"));
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    public KeyForms(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.form(OPEN.path(), this::open);
+        routes.form("/keys/close", this::close);
+        inToken(routes, GENERATE, (request, path) -> create(GENERATE, request, path, made -> made.path("key")));
+        inToken(
+                routes,
+                IMPORT,
+                (request, path) -> create(
+                        IMPORT, request, path, made -> made.path("objects").path(0)));
+        inToken(routes, ADD_CERTIFICATE, (request, path) -> ADD_CERTIFICATE.make(api, request, path));
+        inToken(routes, REMOVE_CERTIFICATE, (request, path) -> REMOVE_CERTIFICATE.make(api, request, path));
+        inToken(routes, CSR, this::csr);
+        inToken(routes, EXPORT, this::export);
+        STATES.forEach(change -> inToken(routes, change, (request, path) -> change.make(api, request, path)));
+        inToken(routes, SET_LIMIT, (request, path) -> SET_LIMIT.make(api, request, path));
+        inToken(routes, REMOVE_LIMIT, this::removeLimit);
+        inToken(routes, DESTROY, this::destroy);
+    }
+
+    /** Handles repeat in every token, so a form must not act on a token that was opened later, in another tab. */
+    static void inToken(
+            Routes routes, Change change, BiFunction<SignedInRequest, Map<String, String>, FormResult> handler) {
+        routes.form(
+                change.path(),
+                (request, parameters) -> request.session()
+                        .token()
+                        .filter(token -> token.slot().equals(parameters.pathParam("slot")))
+                        .map(token -> {
+                            Map<String, String> path = new HashMap<>(parameters.path());
+                            path.put(AdminOperation.TOKEN_SESSION, token.tokenSession());
+                            return handler.apply(request, path);
+                        })
+                        .orElseGet(() -> new FormResult.Rejected(
+                                "Nothing was changed", "This token is no longer open. Reload the page.", "/keys")));
+    }
+
+    private FormResult open(SignedInRequest request, PageRequest parameters) {
+        Reply reply = OPEN.ask(api, request, parameters.path());
+        reply.answer()
+                .map(value -> new ConsoleSession.OpenToken(
+                        value.path("slot").asText(), value.path("tokenSession").asText(), value.hasNonNull("login")))
+                .flatMap(opened -> request.session().use(Optional.of(opened)))
+                .ifPresent(before -> before.close(api, request.caller()));
+        return atKey(OPEN.result(reply, parameters.path()), request.form().text("key"));
+    }
+
+    private FormResult close(SignedInRequest request, PageRequest parameters) {
+        request.session().use(Optional.empty()).ifPresent(token -> token.close(api, request.caller()));
+        return new FormResult.Done(new Frame.Notice(true, "Token closed.", ""), "/keys");
+    }
+
+    private FormResult create(
+            Change change, SignedInRequest request, Map<String, String> path, Function<JsonNode, JsonNode> key) {
+        Reply reply = change.ask(api, request, path);
+        return atKey(
+                change.result(reply, path),
+                reply.answer().map(key).map(JsonNode::asText).orElse(""));
+    }
+
+    /** Goes to the page of a key instead of the list. */
+    private static FormResult atKey(FormResult result, String key) {
+        return result instanceof FormResult.Done(Frame.Notice notice, String list) && key.matches("\\d{1,20}")
+                ? new FormResult.Done(notice, list + "/" + key)
+                : result;
+    }
+
+    private FormResult csr(SignedInRequest request, Map<String, String> path) {
+
+        String slot = path.getOrDefault("slot", "");
+        String key = path.getOrDefault("key", "");
+        String command = CommandLines.key("csr", slot, key) + " --subject "
+                + CommandLines.quoted(request.form().text("subject"))
+                + Stream.of(request.form().text("names").split("[,\\s]+", -1))
+                        .filter(name -> !name.isEmpty())
+                        .map(name -> " --san " + CommandLines.quoted(name))
+                        .collect(Collectors.joining());
+        return new TextResult(
+                        "Certificate signing request",
+                        "Send this request to your certificate authority, then add the certificate to the key. The request is not stored.",
+                        "csr",
+                        "request.csr")
+                .show(api, writer, request, CSR, path, command);
+    }
+
+    private FormResult removeLimit(SignedInRequest request, Map<String, String> path) {
+        Map<String, String> query = Map.of(
+                "operation",
+                request.form().text("operation"),
+                "period",
+                request.form().text("period"));
+        Map<String, String> variables = new HashMap<>(path);
+        variables.remove("slot");
+        return REMOVE_LIMIT.result(
+                api.ask(request.caller(), REMOVE_LIMIT.operation(), variables, query, new byte[0]), path);
+    }
+
+    private FormResult export(SignedInRequest request, Map<String, String> path) {
+        Reply reply = EXPORT.ask(api, request, path);
+        String slot = path.getOrDefault("slot", "");
+        String key = path.getOrDefault("key", "");
+        return reply.answer()
+                .<FormResult>map(exported -> {
+                    String format = request.form().text("format");
+                    String name = "key-" + key + "."
+                            + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
+                    String command = CommandLines.key("export", slot, key) + " --format " + format + " --file " + name;
+                    return new FormResult.Shown(writer.page(
+                            "key-exported.jte",
+                            writer.frame(request, Frame.Section.OBJECTS, "Export", command),
+                            Map.of("exported", exported, "name", name, "back", "/slots/" + slot + "/keys/" + key)));
+                })
+                .orElseGet(() -> EXPORT.result(reply, path));
+    }
+
+    /** Destroys the objects that the page listed, not those that belong to the key by now. */
+    private FormResult destroy(SignedInRequest request, Map<String, String> path) {
+        String with = request.form().text("with");
+        Reply reply = api.ask(
+                request.caller(),
+                DESTROY.operation(),
+                Map.of(
+                        AdminOperation.TOKEN_SESSION,
+                        path.getOrDefault(AdminOperation.TOKEN_SESSION, ""),
+                        "object",
+                        path.getOrDefault("key", "")),
+                with.isEmpty() ? Map.of() : Map.of("with", with),
+                new byte[0]);
+        return DESTROY.result(reply, path);
+    }
+}

@@ -1,0 +1,99 @@
+package io.craton.hsm.ops.console.key;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.console.page.TextResult;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The transport keys of the open token, and the forms that transfer keys. Thread-safe. */
+public final class TransferPages implements Area {
+    private static final String PATH = "/slots/{slot}/transfer";
+
+    private static final Change PREPARE = Change.of(
+                    PATH + "/prepare", AdminOperation.TRANSFER_PREPARE, PATH, "Transport key generated.")
+            .with("label");
+    private static final Change IMPORT = Change.of(
+                    PATH + "/import", AdminOperation.TRANSFER_IMPORT, "/slots/{slot}/keys", "")
+            .with(List.of("transfer", "authority", "extractable"), List.of("extractable"));
+    private static final Change EXPORT = Change.of(
+                    "/slots/{slot}/keys/{key}/transfer", AdminOperation.TRANSFER_EXPORT, AttestationPages.KEY_VIEW, "")
+            .with("to");
+    private static final TextResult FILE = new TextResult(
+            "Transfer file",
+            "Only the token with the transport key can import this file. It is not stored.",
+            "transfer",
+            "key.transfer");
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+    private final KeyPages keys;
+
+    public TransferPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+        this.keys = new KeyPages(api, writer);
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(PATH, (request, parameters) -> keys.inToken(request, parameters, token -> page(request, token)));
+        KeyForms.inToken(routes, PREPARE, (request, path) -> PREPARE.make(api, request, path));
+        KeyForms.inToken(routes, IMPORT, (request, path) -> IMPORT.make(api, request, path));
+        KeyForms.inToken(
+                routes,
+                EXPORT,
+                (request, path) -> FILE.show(
+                        api,
+                        writer,
+                        request,
+                        EXPORT,
+                        path,
+                        CommandLines.of(
+                                "transfer export",
+                                new TreeMap<>(Map.of(
+                                        "slot",
+                                        path.getOrDefault("slot", ""),
+                                        "handle",
+                                        path.getOrDefault("key", ""),
+                                        "to",
+                                        request.form().text("to"))))));
+        routes.change(Change.of(
+                        "/slots/{slot}/trust", AdminOperation.TRANSFER_TRUST, "/slots/{slot}", "Transport key trusted.")
+                .with("label", "publicKey", "fingerprint", "soPin"));
+    }
+
+    private Page page(SignedInRequest request, ConsoleSession.OpenToken token) {
+        Reply reply = api.get(
+                request.caller(),
+                AdminOperation.TRANSFER_LIST,
+                Map.of(AdminOperation.TOKEN_SESSION, token.tokenSession()),
+                Map.of());
+        if (KeyPages.isNotFound(reply)) {
+            return keys.ended(request, Map.of("slot", token.slot()));
+        }
+        Frame frame = writer.frame(
+                request,
+                Frame.Section.OBJECTS,
+                "Key transfer",
+                CommandLines.of("transfer list", Map.of("slot", token.slot())));
+        return writer.answered(
+                reply,
+                frame,
+                found -> writer.page(
+                        "transfer.jte",
+                        frame,
+                        Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", found)));
+    }
+}

@@ -1,0 +1,87 @@
+package io.craton.hsm.ops.console.page;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.ConsoleSession.OpenToken;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Maps a form to one API request, made as the signed-in operator.
+ *
+ * @param path the path that the form posts to
+ * @param operation the API route; its path parameters have the same names as those of {@code path}
+ * @param next the page to go to, which may contain the same path parameters
+ * @param done the success message; empty to show the API's message instead
+ * @param body turns the form into the JSON body of the request
+ */
+public record Change(String path, AdminOperation operation, String next, String done, Function<Form, byte[]> body) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** A change without a body. */
+    public static Change of(String path, AdminOperation operation, String next, String done) {
+        return new Change(path, operation, next, done, form -> form.json(List.of(), List.of()));
+    }
+
+    /** Sends these form fields as strings. They may be secret. */
+    public Change with(String... fields) {
+        return with(List.of(fields), List.of());
+    }
+
+    /** Sends these form fields, as described at {@link Form#json}. They may be secret. */
+    public Change with(List<String> fields, List<String> plain) {
+        return new Change(path, operation, next, done, form -> form.json(fields, plain));
+    }
+
+    /** Sends the maps, lists or JSON nodes that {@code build} returns. Not for secrets, which it cannot wipe. */
+    public Change withBody(Function<Form, Object> build) {
+        return new Change(path, operation, next, done, form -> json(build.apply(form)));
+    }
+
+    /** Encodes a request body that contains no secrets. */
+    public static byte[] json(Object value) {
+        try {
+            return JSON.writeValueAsBytes(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public FormResult make(RouteCaller api, SignedInRequest request, Map<String, String> parameters) {
+        return result(ask(api, request, parameters), parameters);
+    }
+
+    /** Makes the request. The operator's open token session is available as a path parameter. */
+    public Reply ask(RouteCaller api, SignedInRequest request, Map<String, String> parameters) {
+        Map<String, String> all = new HashMap<>(parameters);
+        if (operation.variables().contains(AdminOperation.TOKEN_SESSION)) {
+            all.putIfAbsent(
+                    AdminOperation.TOKEN_SESSION,
+                    request.session().token().map(OpenToken::tokenSession).orElse("none"));
+        }
+        return api.ask(request.caller(), operation, all, Map.of(), body.apply(request.form()));
+    }
+
+    public FormResult result(Reply reply, Map<String, String> parameters) {
+        return FormResult.of(reply, done, nextPage(parameters));
+    }
+
+    String nextPage(Map<String, String> parameters) {
+        String target = next;
+        for (Map.Entry<String, String> parameter : parameters.entrySet()) {
+            target = target.replace(
+                    "{" + parameter.getKey() + "}",
+                    URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8)
+                            .replace("+", "%20"));
+        }
+        return target;
+    }
+}

@@ -1,0 +1,59 @@
+package io.craton.hsm.ops.console.page;
+
+import java.util.Map;
+import java.util.Set;
+
+/** The {@code craton-admin} command that corresponds to each page. */
+public final class CommandLines {
+    static final String HELP = "craton-admin --help";
+    public static final String STATUS = "craton-admin status";
+    public static final String ALERTS = "craton-admin alerts";
+    public static final String CLUSTER = "craton-admin cluster status";
+    public static final String KEY_PROTECTION = "craton-admin cluster key protection";
+    public static final String CERTIFICATES = "craton-admin cluster certificates";
+    public static final String TOKENS = "craton-admin token list";
+    public static final String MECHANISMS = "craton-admin mechanism list";
+    public static final String SELF_TESTS = "craton-admin fips status";
+    public static final String OPERATORS = "craton-admin operator list";
+    public static final String AUDIT = "craton-admin audit status";
+    public static final String APPROVALS = "craton-admin approval list";
+
+    private static final Set<String> NUMBERS = Set.of("slot", "handle", "object");
+
+    private CommandLines() {}
+
+    /** A {@code key} command for a token. */
+    public static String keys(String command, String slot) {
+        return "craton-admin key " + command + " --slot " + number(slot);
+    }
+
+    public static String key(String command, String slot, String handle) {
+        return keys(command, slot) + " --handle " + number(handle);
+    }
+
+    public static String sessions(String slot) {
+        return "craton-admin session list --slot " + number(slot);
+    }
+
+    /** A command with options, in the order of the map. */
+    public static String of(String command, Map<String, String> options) {
+        StringBuilder line = new StringBuilder("craton-admin ").append(command);
+        options.forEach((name, value) -> line.append(" --")
+                .append(name)
+                .append(' ')
+                .append(NUMBERS.contains(name) ? number(value) : quoted(value)));
+        return line.toString();
+    }
+
+    /** Quotes any text as one argument for a POSIX shell. Control characters are dropped. */
+    public static String quoted(String text) {
+        return text.matches("[A-Za-z0-9_][A-Za-z0-9_.:/@=-]*")
+                ? text
+                : "'" + text.replaceAll("\\p{Cntrl}", "").replace("'", "'\\''") + "'";
+    }
+
+    /** Operators copy these commands into a shell, so only numbers are taken from the URL. */
+    private static String number(String text) {
+        return text.matches("\\d{1,20}") ? text : "0";
+    }
+}

@@ -1,0 +1,188 @@
+package io.craton.hsm.ops.console.page;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The fields of an {@code application/x-www-form-urlencoded} form. Values may be PINs, so they are kept as bytes and
+ * wiped on close. Not thread-safe.
+ */
+public final class Form implements AutoCloseable {
+    /** More than any console form needs. */
+    static final int MAX_FIELDS = 128;
+
+    /** Ends the name of a field that may occur several times, such as a group of checkboxes. */
+    private static final String LIST = "[]";
+
+    private final Map<String, byte[]> fields = new LinkedHashMap<>();
+    private final List<Map.Entry<String, String>> listed = new ArrayList<>();
+
+    /** Creates an empty form. */
+    public Form() {}
+
+    /** Parses and wipes {@code body}. Returns empty if it is malformed. */
+    public static Optional<Form> read(byte[] body) {
+        Form form = new Form();
+        try {
+            int from = 0;
+            while (from < body.length) {
+                int end = from;
+                while (end < body.length && body[end] != '&') {
+                    end++;
+                }
+                if (!form.add(body, from, end)) {
+                    form.close();
+                    return Optional.empty();
+                }
+                from = end + 1;
+            }
+            return Optional.of(form);
+        } finally {
+            Arrays.fill(body, (byte) 0);
+        }
+    }
+
+    private boolean add(byte[] body, int from, int end) {
+        int equals = from;
+        while (equals < end && body[equals] != '=') {
+            equals++;
+        }
+        byte[] name = decoded(body, from, equals);
+        byte[] value = decoded(body, Math.min(equals + 1, end), end);
+        String key = new String(name, StandardCharsets.UTF_8);
+        if (key.isEmpty() || fields.size() + listed.size() >= MAX_FIELDS || fields.containsKey(key)) {
+            Arrays.fill(value, (byte) 0);
+            return false;
+        }
+        if (key.endsWith(LIST)) {
+            listed.add(Map.entry(key, new String(value, StandardCharsets.UTF_8)));
+        } else {
+            fields.put(key, value);
+        }
+        return true;
+    }
+
+    private static byte[] decoded(byte[] body, int from, int end) {
+        byte[] out = new byte[end - from];
+        int length = 0;
+        for (int i = from; i < end; i++) {
+            if (body[i] == '%' && hex(body, i + 1, end) >= 0) {
+                out[length++] = (byte) hex(body, i + 1, end);
+                i += 2;
+            } else {
+                out[length++] = body[i] == '+' ? (byte) ' ' : body[i];
+            }
+        }
+        byte[] exact = Arrays.copyOf(out, length);
+        Arrays.fill(out, (byte) 0);
+        return exact;
+    }
+
+    private static int hex(byte[] body, int at, int end) {
+        if (at + 1 >= end) {
+            return -1;
+        }
+        int high = Character.digit(body[at], 16);
+        int low = Character.digit(body[at + 1], 16);
+        return high < 0 || low < 0 ? -1 : high * 16 + low;
+    }
+
+    /** Returns a field that is not secret. */
+    public String text(String name) {
+        byte[] value = fields.get(name);
+        return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the values of all fields called {@code name[]} that are not blank. They must not be secret. */
+    public List<String> texts(String name) {
+        return listed.stream()
+                .filter(entry -> entry.getKey().equals(name + LIST))
+                .map(Map.Entry::getValue)
+                .filter(value -> !value.isBlank())
+                .toList();
+    }
+
+    /** Returns a secret field. The caller must wipe it. */
+    public char[] characters(String name) {
+        byte[] value = fields.get(name);
+        if (value == null) {
+            return new char[0];
+        }
+        CharBuffer decoded = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(value));
+        char[] exact = Arrays.copyOf(decoded.array(), decoded.limit());
+        Arrays.fill(decoded.array(), '\0');
+        return exact;
+    }
+
+    /**
+     * Encodes the named fields as a JSON object, omitting empty ones. Values are strings, except that fields in {@code
+     * plain} are written as booleans or numbers if they have that form.
+     */
+    public byte[] json(List<String> names, List<String> plain) {
+        WipingOutput out = new WipingOutput();
+        try (out) {
+            out.write('{');
+            boolean first = true;
+            for (String name : names) {
+                byte[] value = fields.get(name);
+                if (value != null && value.length > 0) {
+                    if (!first) {
+                        out.write(',');
+                    }
+                    first = false;
+                    quote(name.getBytes(StandardCharsets.UTF_8), out);
+                    out.write(':');
+                    if (plain.contains(name) && text(name).matches("true|false|\\d{1,18}")) {
+                        out.writeBytes(value);
+                    } else {
+                        quote(value, out);
+                    }
+                }
+            }
+            out.write('}');
+            return out.toByteArray();
+        }
+    }
+
+    private static void quote(byte[] utf8, ByteArrayOutputStream out) {
+        out.write('"');
+        for (byte b : utf8) {
+            if (b == '"' || b == '\\') {
+                out.write('\\');
+                out.write(b);
+            } else if (b >= 0 && b < ' ') {
+                out.writeBytes("\\u%04x".formatted((int) b).getBytes(StandardCharsets.US_ASCII));
+            } else {
+                out.write(b);
+            }
+        }
+        out.write('"');
+    }
+
+    @Override
+    public void close() {
+        fields.values().forEach(value -> Arrays.fill(value, (byte) 0));
+        fields.clear();
+        listed.clear();
+    }
+
+    /** Sized for the largest form, so that the buffer never grows and leaves no copy behind. Wiped on close. */
+    private static final class WipingOutput extends ByteArrayOutputStream {
+        WipingOutput() {
+            super(CsrfGuard.MAX_BYTES * 7);
+        }
+
+        @Override
+        public void close() {
+            Arrays.fill(buf, (byte) 0);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.craton.hsm.ops.console.page;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Builds the URLs of list pages. */
+public final class Query {
+    private Query() {}
+
+    /** The URL of the page at a cursor, or of the first page if it is empty. */
+    public static String of(String path, Map<String, String> query, String cursor) {
+        return with(path, query, "cursor", cursor);
+    }
+
+    /** The URL of the same list with one query parameter added or replaced. */
+    public static String with(String path, Map<String, String> query, String name, String value) {
+        Map<String, String> all = new TreeMap<>(query);
+        all.remove("limit");
+        all.put(name, value);
+        return all.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&", path + "?", ""));
+    }
+}

@@ -1,0 +1,80 @@
+package io.craton.hsm.ops.console.page;
+
+import io.craton.hsm.ops.console.page.Frame.Notice;
+import io.craton.hsm.ops.listener.SecurityHeaders;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/** Writes the console's HTTP responses, always with the security headers. */
+public final class Response {
+    public static final String SIGN_IN = "/sign-in";
+
+    private Response() {}
+
+    public static void headers(Context context) {
+        SecurityHeaders.OF_PAGES.forEach(context::header);
+    }
+
+    public static void html(Context context, Page page) {
+        headers(context);
+        if (!page.fileName().isEmpty()) {
+            context.header("Content-Disposition", "attachment; filename=\"" + page.fileName() + "\"");
+        }
+        context.status(page.status())
+                .contentType(page.contentType())
+                .result(page.html().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Answers a form. The console's script gets a rejection as JSON, so that the form and its input stay open. */
+    public static void result(Context context, ConsoleSession session, FormResult result) {
+        switch (result) {
+            case FormResult.Done(Notice notice, String next) -> {
+                session.setNotice(notice);
+                redirect(context, next);
+            }
+            case FormResult.Rejected(String title, String detail, String _)
+            when isScripted(context) -> json(context, Map.of("title", title, "detail", detail));
+            case FormResult.Rejected(String title, String detail, String back) -> {
+                session.setNotice(new Notice(false, title, detail));
+                redirect(context, back);
+            }
+            case FormResult.Shown(Page page) -> html(context, page);
+        }
+    }
+
+    private static boolean isScripted(Context context) {
+        return context.header("X-Console-Form") != null;
+    }
+
+    private static void json(Context context, Map<String, String> value) {
+        headers(context);
+        context.status(200).contentType("application/json").result(Change.json(value));
+    }
+
+    public static void text(Context context, int status, String text) {
+        headers(context);
+        context.status(status).contentType("text/plain").result(text);
+    }
+
+    public static void redirect(Context context, String path) {
+        if (isScripted(context)) {
+            // The script would follow a redirect itself and so use up the notice.
+            json(context, Map.of("next", path));
+            return;
+        }
+        headers(context);
+        context.redirect(path, HttpStatus.SEE_OTHER);
+    }
+
+    /** htmx navigates to another page only on an {@code HX-Redirect} header. */
+    public static void toSignIn(Context context) {
+        if (PageRequest.isPart(context)) {
+            headers(context);
+            context.header("HX-Redirect", SIGN_IN).status(200);
+        } else {
+            redirect(context, SIGN_IN);
+        }
+    }
+}

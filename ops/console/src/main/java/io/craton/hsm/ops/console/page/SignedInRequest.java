@@ -1,0 +1,28 @@
+package io.craton.hsm.ops.console.page;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.http.RouteCaller;
+
+/** A request from a signed-in operator. */
+public record SignedInRequest(ConsoleSession session, RouteCaller.Caller caller, Form form, Times times) {
+    public SignedInRequest(ConsoleSession session, RouteCaller.Caller caller) {
+        this(session, caller, new Form(), Times.UTC);
+    }
+
+    public Operator operator() {
+        return caller.operator();
+    }
+
+    public boolean may(AdminOperation operation) {
+        return operation.permission().map(operator()::may).orElse(true);
+    }
+
+    public SignedInRequest with(Form sent) {
+        return new SignedInRequest(session, caller, sent, times);
+    }
+
+    public SignedInRequest with(Times chosen) {
+        return new SignedInRequest(session, caller, form, chosen);
+    }
+}

@@ -1,0 +1,128 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.ApplicationLinks
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Listing
+@import java.util.List
+@import java.util.Map
+@import java.util.function.BinaryOperator
+@import java.util.function.UnaryOperator
+@param Frame frame
+@param JsonNode application
+@param Listing<JsonNode> grants
+@param List<String> tokens
+!{String name = application.path("name").asText();}
+!{String path = ApplicationLinks.page(name);}
+!{boolean revoked = application.path("state").asText().equals("revoked");}
+!{boolean editable = !revoked && application.has("changedAt");}
+!{boolean wildcard = application.path("wildcard").asBoolean();}
+!{JsonNode credentials = application.path("credentials");}
+!{UnaryOperator<String> value = limit -> application.path("limits").path(limit).asInt() == 0 ? "" : application.path("limits").path(limit).asText();}
+!{BinaryOperator<String> shown = (limit, unit) -> !value.apply(limit).isEmpty() ? Format.count(application.path("limits").path(limit).asLong()) + unit : limit.endsWith("Second") ? "No limit" : "Default of the node";}
+@template.layout(frame = frame, lead = application.path("description").asText(), actions = @`
+@if(editable && !tokens.isEmpty() && frame.may(AdminOperation.APPLICATION_GRANT))
+  @template.ui.dialog(frame = frame, label = "Grant access", title = "Grant access to " + name, submit = "Grant", style = "primary", action = path + "/grant", cli = ApplicationLinks.command("grant", name) + " --token TOKEN --key LABEL", content = @`
+    <div class="fields">
+      @template.ui.select(label = "Token", name = "slot", options = tokens)
+      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "all", "All keys of the token"))
+    </div>
+    <div data-when="keys=label">@template.ui.field(label = "Label", name = "label", hint = "End it with * for all labels that start like this.")</div>
+    <div data-when="keys=id">@template.ui.field(label = "ID", name = "id", hint = "Hexadecimal, such as 0a1b.")</div>
+    <div data-when="keys=attribute" class="fields">
+      @template.ui.field(label = "Attribute", name = "attribute", placeholder = "key-type")
+      @template.ui.field(label = "Value", name = "value", placeholder = "ec")
+    </div>
+    <fieldset>
+      <legend>Operations</legend>
+      @template.ui.check(label = "Use", name = "allow[]", value = "use", checked = true, hint = "sign, decrypt and whatever else the key allows")
+      @template.ui.check(label = "Create", name = "allow[]", value = "create", hint = "generate and import such keys")
+      @template.ui.check(label = "Destroy", name = "allow[]", value = "destroy")
+      <div data-when="keys=all">@template.ui.check(label = "Act as security officer", name = "allow[]", value = "so", hint = "initialise the token, set its PINs")</div>
+    </fieldset>
+  `)
+@endif
+@if(editable && frame.may(AdminOperation.APPLICATION_SET))
+  @template.ui.dialog(frame = frame, label = "Edit", about = name, submit = "Save", action = path + "/settings", cli = ApplicationLinks.command("set", name) + " --signatures-per-second N", content = @`
+    @template.ui.field(label = "Description", name = "description", value = application.path("description").asText())
+    <div class="fields">
+      @template.ui.field(label = "Signatures per second", name = "signaturesPerSecond", type = "number", value = value.apply("signaturesPerSecond"), placeholder = "No limit")
+      @template.ui.field(label = "Other operations per second", name = "operationsPerSecond", type = "number", value = value.apply("operationsPerSecond"), placeholder = "No limit")
+    </div>
+    <div class="fields">
+      @template.ui.field(label = "Connections per node", name = "connections", type = "number", value = value.apply("connections"), placeholder = "Default")
+      @template.ui.field(label = "Sessions per node", name = "sessions", type = "number", value = value.apply("sessions"), placeholder = "Default")
+    </div>
+    @template.ui.field(label = "Request memory per node (MiB)", name = "requestMegabytes", type = "number", value = value.apply("requestMegabytes"), placeholder = "Default")
+  `)
+@endif
+@if(editable && frame.may(AdminOperation.APPLICATION_REVOKE))
+  @template.ui.confirm(frame = frame, label = "Revoke", about = name, action = path + "/revoke", cli = ApplicationLinks.command("revoke", name), loss = "All processes of " + name + " lose their sessions and session keys, and no node admits them again. " + (grants.total() == 0 ? "" : grants.total() == 1 ? "Its grant is removed. " : "Its " + grants.total() + " grants are removed. ") + "No key of a token is destroyed.")
+@endif
+@if(revoked && frame.may(AdminOperation.APPLICATION_DELETE))
+  @template.ui.confirm(frame = frame, label = "Delete", about = name, action = path + "/delete", cli = ApplicationLinks.command("delete", name), loss = "The credentials of " + name + " are no longer blocked. If the cluster has a wildcard application, it admits them again.")
+@endif
+`, content = @`
+<dl class="facts">
+  @template.ui.fact(name = "State", content = @`@template.applicationState(application = application)`)
+  @template.ui.fact(name = "Changed by", value = application.path("changedBy").asText())
+  @template.ui.fact(name = "Changed", content = @`@template.ui.time(frame = frame, at = application.path("changedAt").asText(), none = "–")`)
+</dl>
+<section aria-labelledby="access">
+  <h2 id="access">Access</h2>
+  @if(grants.total() == 0)
+    @template.ui.empty(title = "No access", text = revoked ? "To admit it again, register an application with this name." : "It sees no token until it is granted keys.")
+  @else
+    <table class="stack" aria-labelledby="access">
+      <thead><tr><th scope="col">Grant</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+      <tbody>
+        @for(JsonNode grant : grants.rows())
+          <tr>
+            <th scope="row">${grant.path("words").asText()} <span class="sub">${ApplicationLinks.tokensOf(grant.path("text").asText(), tokens)}</span></th>
+            <td class="do">@if(editable && frame.may(AdminOperation.APPLICATION_UNGRANT))@template.ui.confirm(frame = frame, label = "Remove", about = "this grant", action = path + "/ungrant", fields = Map.of("grant", grant.path("text").asText()), cli = ApplicationLinks.command("ungrant", name, "--grant", grant.path("text").asText()), loss = name + " loses this grant, also in its open sessions: " + grant.path("words").asText() + ".")@endif</td>
+          </tr>
+        @endfor
+      </tbody>
+    </table>
+    @template.ui.pager(list = grants)
+    <p class="muted small">Private keys also need the token's user PIN.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
+  @endif
+</section>
+<div class="columns">
+<section aria-labelledby="credentials">
+  <h2 id="credentials">Credentials</h2>
+  <table class="stack" aria-labelledby="credentials">
+    <thead><tr><th scope="col">Identified by</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+    <tbody>
+      @for(JsonNode credential : credentials.valueStream().limit(8).toList())
+        <tr>
+          <th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th>
+          <td class="do">@if(editable && credentials.size() > 1 && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Remove", about = credential.path("words").asText(), action = path + "/credentials/remove", fields = Map.of("credential", credential.path("text").asText()), cli = ApplicationLinks.command("set", name, "--remove-credential", credential.path("text").asText()), loss = "Processes with this credential lose their sessions, and no node admits them again.")@endif</td>
+        </tr>
+      @endfor
+      @for(JsonNode credential : application.path("blockedCredentials").valueStream().limit(4).toList())
+        <tr><th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th><td class="do">@template.ui.badge(text = "blocked", tone = "bad")</td></tr>
+      @endfor
+    </tbody>
+  </table>
+  @if(credentials.size() > 8 || application.path("blockedCredentials").size() > 4)
+    <p class="muted small">There are more credentials. The command at the top of the page lists all of them.</p>
+  @endif
+  @if(editable && !wildcard && frame.may(AdminOperation.APPLICATION_SET))
+    <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields()`)</div>
+  @endif
+</section>
+@if(!revoked)
+  <section aria-labelledby="limits">
+    <h2 id="limits">Limits</h2>
+    <dl class="facts">
+      @template.ui.fact(name = "Signatures", value = shown.apply("signaturesPerSecond", " per second"))
+      @template.ui.fact(name = "Other operations", value = shown.apply("operationsPerSecond", " per second"))
+      @template.ui.fact(name = "Connections", value = shown.apply("connections", " per node"))
+      @template.ui.fact(name = "Sessions", value = shown.apply("sessions", " per node"))
+      @template.ui.fact(name = "Request memory", value = shown.apply("requestMegabytes", " MiB per node"))
+    </dl>
+  </section>
+@endif
+</div>
+`)

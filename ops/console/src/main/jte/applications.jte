@@ -1,0 +1,46 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.ApplicationLinks
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Listing
+@import java.util.Map
+@param Frame frame
+@param Listing<JsonNode> list
+@param boolean replicated
+!{boolean filtered = !list.value("name").isEmpty() || !list.value("key").isEmpty();}
+@template.layout(frame = frame, lead = replicated ? "Who may use which keys. Changes take effect on all nodes at once." : "These are the entries of this node's configuration file. To change applications here, upgrade the cluster.", actions = @`
+@if(replicated && frame.may(AdminOperation.APPLICATION_CREATE))
+  @template.ui.dialog(frame = frame, label = "Register application", submit = "Register", style = "primary", action = "/applications", cli = "craton-admin application create NAME", content = @`
+    @template.ui.field(label = "Name", name = "name", required = true, hint = "Letters, digits, dots, hyphens and underscores.")
+    @template.ui.field(label = "Description", name = "description")
+    @template.credentialFields(isNew = true)
+  `)
+@endif
+`, content = @`
+@template.ui.filters(action = "/applications", active = filtered, content = @`
+  @template.ui.field(label = "Application", name = "name", type = "search", value = list.value("name"))
+  @template.ui.field(label = "May access the key", name = "key", type = "search", value = list.value("key"), placeholder = "Label of a key")
+`)
+@if(list.rows().isEmpty())
+  @template.ui.empty(title = filtered ? "No application matches" : "No application is registered", text = filtered ? "" : "Register an application, and grant it the keys that it needs.")
+@else
+  <table class="stack" aria-label="Applications">
+    <thead><tr>@template.ui.th(list = list, column = "name", label = "Application")<th scope="col">State</th><th scope="col" class="wide-only">Identified by</th><th scope="col">Access</th>@template.ui.th(list = list, column = "changed", label = "Changed", style = "wide-only")</tr></thead>
+    <tbody>
+      @for(JsonNode application : list.rows())
+        !{String name = application.path("name").asText();}
+        !{JsonNode credentials = application.path("credentials");}
+        !{JsonNode grants = application.path("grants");}
+        <tr>
+          <th scope="row"><a href="${ApplicationLinks.page(name)}">${name}</a>@if(!application.path("description").asText().isEmpty())<span class="sub wide-only">${application.path("description").asText()}</span>@endif</th>
+          <td>@template.applicationState(application = application)</td>
+          <td class="wide-only">${ApplicationLinks.capitalised(credentials.path(0).path("words").asText("–"))}@if(credentials.size() > 1)<span class="sub">and ${credentials.size() - 1} more</span>@endif</td>
+          <td>${grants.path(0).path("words").asText("None")}@if(grants.size() > 1)<span class="sub">and ${grants.size() - 1} more</span>@endif</td>
+          <td class="wide-only">@template.ui.time(frame = frame, at = application.path("changedAt").asText(), style = "ago", none = "–")</td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(list = list)
+@endif
+`)

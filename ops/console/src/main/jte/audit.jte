@@ -1,0 +1,55 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.console.FoundRecords
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Query
+@import java.util.List
+@import java.util.Map
+@param Frame frame
+@param FoundRecords found
+@param Map<String, String> query
+@param boolean paged
+@param boolean follows
+@param JsonNode tree
+!{List<String> modified = tree.path("logs").valueStream().filter(log -> log.hasNonNull("broken")).map(log -> log.path("node").asText()).toList();}
+@template.layout(frame = frame, actions = @`
+  @if(follows)
+    <a class="button quiet" href="${Query.of("/audit", query, "")}">Stop following</a>
+  @else
+    <a class="button quiet" href="${Query.with("/audit", query, "follow", "yes")}">Follow</a>
+  @endif
+  @template.ui.menu(about = "the newest 10 000 matching records", label = "Export", content = @`
+    <a href="${Query.with("/audit/export", query, "format", "csv")}">CSV, for spreadsheets</a>
+    <a href="${Query.with("/audit/export", query, "format", "jsonl")}">JSON Lines, the original records</a>
+    <a href="${Query.with("/audit/export", query, "format", "cef")}">CEF</a>
+    <a href="${Query.with("/audit/export", query, "format", "ocsf")}">OCSF</a>
+  `)
+`, content = @`
+@template.audit-tabs(current = "/audit")
+<p>
+  @if(tree.isMissingNode())
+    @template.ui.badge(text = "integrity unknown", tone = "warn") The audit tree cannot be read, for example because there is no quorum.
+  @elseif(modified.isEmpty())
+    @template.ui.badge(text = "intact", tone = "good") <span class="muted">The cluster has detected no change to any log.</span>
+  @else
+    @template.ui.badge(text = "modified", tone = "bad") Do not rely on the records of ${String.join(", ", modified)}. <a href="/audit/integrity">Show details</a>
+  @endif
+</p>
+@template.ui.filters(action = "/audit", active = !query.isEmpty(), content = @`
+  @template.ui.field(label = "Key label", name = "key", type = "search", value = query.getOrDefault("key", ""))
+  @template.ui.field(label = "Application", name = "application", type = "search", value = query.getOrDefault("application", ""))
+  @template.ui.field(label = "Operator", name = "operator", type = "search", value = query.getOrDefault("operator", ""))
+  @template.ui.field(label = "Token", name = "token", type = "search", value = query.getOrDefault("token", ""))
+  @template.ui.field(label = "Operation", name = "operation", type = "search", placeholder = "Sign", value = query.getOrDefault("operation", ""))
+  @template.ui.select(label = "Result", name = "result", options = List.of("", "Any", "success", "Success", "refused", "Refused", "PIN_INCORRECT", "Wrong PIN"), value = query.getOrDefault("result", ""))
+  @template.ui.field(label = "Node", name = "node", type = "search", value = query.getOrDefault("node", ""))
+  @template.ui.field(label = "From", name = "since", type = "datetime-local", value = query.getOrDefault("since", ""))
+  @template.ui.field(label = "Before", name = "until", type = "datetime-local", value = query.getOrDefault("until", ""))
+  @if(query.containsKey("object"))
+    @template.ui.field(label = "Slot", name = "slot", type = "search", value = query.getOrDefault("slot", ""))
+    @template.ui.field(label = "Object handle", name = "object", type = "search", value = query.get("object"))
+  @endif
+`)
+<section hx-get="${follows ? Query.with("/audit", query, "follow", "yes") : null}" hx-trigger="${follows ? "every 5s" : null}">
+  @template.audit-records(frame = frame, found = found, query = query, paged = paged)
+</section>
+`)

@@ -1,0 +1,74 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Listing
+@import io.craton.hsm.formats.inventory.InventoryReport
+@import java.net.URLEncoder
+@import java.nio.charset.StandardCharsets
+@import java.util.List
+@param Frame frame
+@param InventoryReport report
+@param String policy
+@param Listing<JsonNode> list
+!{String base = "/inventory?" + (policy.isEmpty() ? "" : "policy=" + policy + "&");}
+!{List<JsonNode> broken = report.rules().stream().filter(rule -> report.count(rule) > 0).toList();}
+!{List<String> gaps = report.gaps();}
+@template.layout(frame = frame, lead = "The keys of all tokens, checked against policies.", actions = @`
+<a class="button quiet" href="${base}format=json" download>Download JSON</a>
+<a class="button quiet" href="${base}format=cbom" download>Download CBOM</a>
+`, content = @`
+@template.ui.filters(action = list.path(), active = !policy.isEmpty() || !list.value("finding").isEmpty(), content = @`
+@template.ui.select(label = "Policy", name = "policy", value = policy, options = List.of("", "All but CNSA 2.0", "nist", "NIST transitions", "post-quantum", "Post-quantum readiness", "cnsa-2", "CNSA 2.0", "age", "Key age", "unused", "Unused keys"))
+`)
+@if(!gaps.isEmpty())
+<p>@template.ui.badge(text = "Incomplete", tone = "warn") ${String.join(" ", gaps.subList(0, Math.min(2, gaps.size())))}@if(gaps.size() > 2) The command line lists ${gaps.size() - 2} more.@endif</p>
+@endif
+<h2>Findings</h2>
+@if(broken.isEmpty())
+<p class="muted">No checked key has a finding.</p>
+@else
+<table class="stack">
+<thead><tr><th scope="col">Finding</th><th scope="col" class="num">Keys</th><th scope="col">Severity</th><th scope="col">Allowed until</th><th scope="col" class="wide-only">Source</th></tr></thead>
+<tbody>
+@for(JsonNode rule : broken)
+!{boolean isViolation = rule.path("severity").asText().equals("violation");}
+<tr>
+<th scope="row"><a href="${base}finding=${rule.path("rule").asText()}">${rule.path("rule").asText()}</a><span class="sub">${rule.path("description").asText()}</span></th>
+<td data-label="Keys" class="num">${report.count(rule)}</td>
+<td data-label="Severity">@template.ui.badge(text = isViolation ? "Violation" : "Warning", tone = isViolation ? "bad" : "warn")</td>
+<td data-label="Allowed until">${rule.path("lastDay").asText("no date")}</td>
+<td class="wide-only">${rule.path("source").asText()}</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@endif
+<h2>${list.value("finding").isEmpty() ? "Keys" : "Keys with this finding"}</h2>
+@if(list.rows().isEmpty())
+@template.ui.empty(title = "No keys")
+@else
+<table class="stack">
+<thead><tr>
+@template.ui.th(list = list, column = "label", label = "Key")
+@template.ui.th(list = list, column = "algorithm", label = "Algorithm")
+@template.ui.th(list = list, column = "state", label = "State")
+@template.ui.th(list = list, column = "age", label = "Age in days", style = "num")
+@template.ui.th(list = list, column = "last-used", label = "Last used", style = "wide-only")
+<th scope="col">Findings</th>
+</tr></thead>
+<tbody>
+@for(JsonNode key : list.rows())
+!{String label = key.path("label").asText().isEmpty() ? "Key " + key.path("key").asText() : key.path("label").asText();}
+<tr>
+<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.path("slot").asText()}/keys?search=${URLEncoder.encode(key.path("label").asText(), StandardCharsets.UTF_8)}">${label}</a>@else${label}@endif<span class="sub">Token ${key.path("token").asText()}</span></th>
+<td data-label="Algorithm">${key.has("keyType") ? key.path("algorithm").asText() : "needs a login"}</td>
+<td data-label="State">${key.path("state").asText()}</td>
+<td data-label="Age in days" class="num">${key.path("ageDays").asText("unknown")}</td>
+<td class="wide-only">@template.ui.time(frame = frame, at = key.path("lastUsedAt").asText())</td>
+<td data-label="Findings">@if(key.path("findings").isEmpty())${key.has("keyType") ? "none" : "not checked"}@endif@for(JsonNode finding : key.path("findings"))@template.ui.badge(text = finding.asText()) @endfor</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@template.ui.pager(list = list)
+@endif
+`)

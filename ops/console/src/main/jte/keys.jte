@@ -1,0 +1,67 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.key.KeyColumn
+@import io.craton.hsm.ops.console.key.KeyFormat
+@import io.craton.hsm.ops.console.page.Listing
+@import java.util.List
+@param Frame frame
+@param String slot
+@param boolean loggedIn
+@param JsonNode found
+@param Listing<JsonNode> list
+@param boolean filtered
+@param List<KeyColumn> columns
+@template.layout(frame = frame, lead = "Token " + found.path("token").asText() + " in slot " + slot + (loggedIn ? "." : ", public objects only."), actions = @`
+  @if(loggedIn)
+    @template.key-dialogs(frame = frame, slot = slot)
+  @endif
+  <a class="button quiet" href="/slots/${slot}/transfer">Transfer</a>
+  @template.ui.action(frame = frame, label = "Close token", action = "/keys/close")
+`, content = @`
+@template.ui.filters(action = list.path(), active = filtered, content = @`
+  @template.ui.field(label = "Label or ID", name = "search", type = "search", value = list.value("search"))
+  @template.ui.select(label = "Kind", name = "kind", value = list.value("kind"), options = List.of("", "All", "key-pair", "Key pair", "secret-key", "Secret key", "private-key", "Private key only", "public-key", "Public key only", "certificate", "Certificate only", "data", "Data"))
+  @template.ui.select(label = "Type", name = "keyType", value = list.value("keyType"), options = List.of("", "All", "rsa", "RSA", "ec", "EC", "ec-edwards", "Ed25519, Ed448", "aes", "AES", "generic-secret", "Secret", "ml-dsa", "ML-DSA", "ml-kem", "ML-KEM", "slh-dsa", "SLH-DSA", "hss", "HSS", "xmss", "XMSS", "xmssmt", "XMSS^MT"))
+  @template.ui.select(label = "Usage", name = "usage", value = list.value("usage"), options = List.of("", "All", "sign", "Sign", "verify", "Verify", "encrypt", "Encrypt", "decrypt", "Decrypt", "wrap", "Wrap", "unwrap", "Unwrap", "derive", "Derive"))
+  @template.ui.select(label = "State", name = "state", value = list.value("state"), options = List.of("", "All", "pre-active", "Pre-active", "active", "Active", "suspended", "Suspended", "deactivated", "Deactivated", "compromised", "Compromised", "no-usage", "No usage", "not-approved", "Not approved"))
+  @template.ui.select(label = "Unused for", name = "unusedDays", value = list.value("unusedDays"), options = List.of("", "Any time", "7", "7 days", "30", "30 days", "90", "90 days", "365", "A year"))
+  <input type="hidden" name="sort" value="${list.value("sort")}">
+  @template.ui.menu(about = "of the list", label = "Columns", content = @`
+    <fieldset>
+      <legend class="unseen">Columns</legend>
+      @for(KeyColumn column : KeyColumn.values())
+        @template.ui.check(label = column.title(), name = column.parameter(), checked = columns.contains(column))
+      @endfor
+    </fieldset>
+    <button type="submit" class="quiet">Apply</button>
+  `)
+`)
+@if(found.path("truncated").asBoolean())
+  <p class="muted">This token has too many objects, so the list covers only the oldest. Search by label or ID to find others.</p>
+@endif
+@if(list.rows().isEmpty())
+  @template.ui.empty(title = filtered ? "No matching keys" : "No keys", text = !loggedIn ? "To see private keys, close the token and open it with its user PIN." : filtered ? "Change or clear the filters." : "Generate or import a key.")
+@else
+  <table class="stack">
+    <thead><tr>
+      @template.ui.th(list = list, column = "label", label = "Label")
+      @for(KeyColumn column : columns)
+        !{String style = (column.isWideOnly() ? "wide-only" : "") + (column == KeyColumn.USES ? " num" : "");}
+        @if(column.sort().isEmpty())<th scope="col" class="${style}">${column.title()}</th>@else@template.ui.th(list = list, column = column.sort(), label = column.title(), style = style)@endif
+      @endfor
+    </tr></thead>
+    <tbody>
+    @for(JsonNode key : list.rows())
+      <tr>
+        <th scope="row"><a href="${list.path()}/${key.path("key").asText()}">${KeyFormat.label(key)}</a><span class="sub">${KeyFormat.kind(key)}</span></th>
+        @for(KeyColumn column : columns)
+          <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || KeyFormat.tone(key).equals("good")) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
+        @endfor
+      </tr>
+    @endfor
+    </tbody>
+  </table>
+@endif
+@template.ui.pager(list = list)
+`)

@@ -1,0 +1,13 @@
+@import io.craton.hsm.ops.console.page.Assets
+@import java.util.Optional
+@param String cluster
+@param String node
+@param Assets assets
+@param Optional<String> problem
+@param String where
+@param String title
+@param String words
+@template.alone(title = title, cluster = cluster, node = node, assets = assets, problem = problem, onward = where, content = @`
+<p>${words}</p>
+<p><a class="button" href="${where}">Continue</a></p>
+`)

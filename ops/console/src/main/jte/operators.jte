@@ -1,0 +1,85 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.auth.Role
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Query
+@import java.util.List
+@import java.util.Map
+@import java.util.stream.Collectors
+@import java.util.stream.Stream
+@param Frame frame
+@param JsonNode providers
+@param JsonNode operators
+!{List<String> names = providers.valueStream().filter(each -> !each.path("type").asText().equals("break-glass")).flatMap(each -> Stream.of(each.path("name").asText(), each.path("name").asText())).toList();}
+@template.layout(frame = frame, actions = @`
+@if(frame.may(AdminOperation.OPERATOR_ALLOW_ENROLMENT))
+  @template.ui.dialog(frame = frame, label = "Allow enrolment", title = "Allow second-factor enrolment", action = "/operators/allow-enrolment", cli = "craton-admin operator allow-enrolment PROVIDER NAME", content = @`
+    <p>Verify the operator's identity first. They can then enrol an authenticator app at their next sign-in.</p>
+    @template.ui.select(label = "Provider", name = "provider", options = names)
+    @template.ui.field(label = "Name", name = "name", required = true, hint = "Exactly as the provider writes it.")
+    @template.ui.field(label = "Valid for (hours)", name = "hours", type = "number", value = "24", required = true)
+  `)
+@endif
+`, content = @`
+@template.operator-tabs(current = "/operators")
+<p>You are <strong>${frame.operator().id().name()}</strong> (${frame.operator().id().provider()}), with the roles
+  ${frame.operator().roles().stream().sorted().map(Role::label).collect(Collectors.joining(", "))}.</p>
+@if(!frame.may(AdminOperation.OPERATOR_LIST))
+  <p class="muted">Only security officers can see who is signed in.</p>
+@elseif(operators.path("operators").isEmpty())
+  @template.ui.empty(title = "No operators are signed in", text = "Operators are listed here if they are signed in, are locked or have a second factor. API clients that use a client certificate do not need to sign in.")
+@else
+  <table class="stack" aria-label="Sign-ins">
+    <thead><tr><th scope="col">Operator</th><th scope="col">Roles</th><th scope="col">Signed in</th><th scope="col">Second factor</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+    <tbody>
+      @for(JsonNode operator : operators.path("operators"))
+        !{String name = operator.path("name").asText();}
+        !{Map<String, String> fields = Map.of("provider", operator.path("provider").asText(), "name", name);}
+        !{int sessions = operator.path("sessions").size();}
+        !{JsonNode latest = operator.path("sessions").valueStream().max(java.util.Comparator.comparing(each -> each.path("openedAt").asText())).orElse(operator.path("none"));}
+        <tr>
+          <th scope="row">${name} <small class="muted">${operator.path("provider").asText()}</small>
+            @if(operator.hasNonNull("lockedUntil"))
+              <span class="pill bad">locked until @template.ui.time(frame = frame, at = operator.path("lockedUntil").asText())</span>
+            @elseif(operator.path("failures").asInt() > 0)
+              @template.ui.badge(text = "failed sign-ins: " + operator.path("failures").asText(), tone = "warn")
+            @endif
+          </th>
+          <td>${Format.joined(latest.path("roles"))}</td>
+          <td data-label="Signed in">
+            @if(sessions == 0)
+              no
+            @else
+              @template.ui.time(frame = frame, at = latest.path("openedAt").asText(), style = "ago") from ${latest.path("source").asText()}${sessions > 1 ? " (" + sessions + " sessions)" : ""}
+            @endif
+          </td>
+          <td data-label="Second factor">
+            @if(operator.path("secondFactor").asBoolean())
+              enrolled
+            @elseif(operator.hasNonNull("mayEnrolUntil"))
+              may enrol until @template.ui.time(frame = frame, at = operator.path("mayEnrolUntil").asText())
+            @else
+              none
+            @endif
+          </td>
+          <td class="do">@template.ui.menu(about = name, content = @`
+            @if(operator.path("failures").asInt() > 0)
+              @template.ui.action(frame = frame, label = "Unlock", about = name, action = "/operators/unlock", fields = fields)
+            @endif
+            @if(sessions > 0)
+              @template.ui.confirm(frame = frame, label = "End sessions", about = "of " + name, action = "/operators/end-sessions", loss = "All sessions of " + name + " end immediately on all nodes.", fields = fields)
+            @endif
+            @if(operator.path("secondFactor").asBoolean())
+              @template.ui.confirm(frame = frame, label = "Reset second factor", about = "of " + name, action = "/operators/reset-second-factor", loss = "The operator's one-time codes stop working and their sessions end. They cannot enrol again until a security officer allows it.", fields = fields)
+            @endif
+          `)</td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @if(operators.hasNonNull("next"))
+    @template.ui.pager(next = Query.of("/operators", Map.of(), operators.path("next").asText()))
+  @endif
+@endif
+`)

@@ -1,0 +1,79 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Listing
+@import java.util.ArrayList
+@import java.util.List
+@param Frame frame
+@param JsonNode report
+@param JsonNode backends
+@param Listing<JsonNode> list
+!{JsonNode nodes = report.path("nodes");}
+!{String chosen = list.rows().isEmpty() ? "" : list.value("backend");}
+!{List<String> tabs = new ArrayList<>(List.of("/self-tests", "Summary"));}
+!{backends.valueStream().filter(each -> !each.path("tests").isEmpty()).map(each -> each.path("name").asText()).forEach(name -> tabs.addAll(List.of("/self-tests?backend=" + name, name)));}
+@template.layout(frame = frame, lead = "Every node runs known-answer tests at startup. A backend that fails them is not used.", actions = @`
+@if(frame.may(AdminOperation.SELF_TEST_RUN))
+  @template.ui.action(frame = frame, label = "Run again on " + frame.node(), action = "/self-tests/run")
+@endif
+`, content = @`
+@template.ui.tabs(label = "Backends", tabs = tabs, current = chosen.isEmpty() ? "/self-tests" : "/self-tests?backend=" + chosen)
+@if(chosen.isEmpty())
+  <table class="stack" aria-label="Results">
+    <thead><tr><th scope="col">Backend</th><th scope="col">Result</th><th scope="col" class="wide-only">Version</th><th scope="col">Tested</th></tr></thead>
+    @for(JsonNode node : nodes)
+      <tbody>
+        <tr class="group"><th scope="rowgroup" colspan="4">${node.path("node").asText()} @if(!node.path("answers").asBoolean())@template.ui.badge(text = "unreachable", tone = "bad")@endif</th></tr>
+        @for(JsonNode backend : node.path("backends"))
+          !{boolean usable = backend.path("usable").asBoolean();}
+          <tr>
+            <th scope="row">${backend.path("name").asText()}</th>
+            <td>@template.ui.badge(text = usable ? "passed" : "not used", tone = usable ? "good" : "bad") ${usable ? backend.path("tests").size() + " tests" : backend.path("detail").asText()}</td>
+            <td class="wide-only">${backend.path("version").asText()}</td>
+            <td data-label="Tested">@template.ui.time(frame = frame, at = backend.path("tested").asText())</td>
+          </tr>
+        @endfor
+      </tbody>
+    @endfor
+  </table>
+  <section aria-labelledby="untested">
+    <h2 id="untested">Not tested</h2>
+    <ul class="list">
+      @for(JsonNode each : report.path("notTested"))
+        <li>${each.asText()}</li>
+      @endfor
+    </ul>
+    <p class="muted">${report.path("approvedOnly").asBoolean() ? "Approved mode is on: non-approved mechanisms are rejected." : "Approved mode is off: non-approved mechanisms are allowed."}</p>
+  </section>
+@else
+  <table class="stack" aria-label="Known-answer tests of ${chosen}">
+    <thead><tr><th scope="col">Test</th><th scope="col" class="wide-only">Test vector source</th>
+      @for(JsonNode node : nodes)
+        <th scope="col" class="num">${node.path("node").asText()}</th>
+      @endfor
+    </tr></thead>
+    <tbody>
+      @for(JsonNode test : list.rows())
+        <tr>
+          <th scope="row">${test.path("name").asText()}</th>
+          <td class="wide-only">${test.path("source").asText()}</td>
+          @for(JsonNode node : nodes)
+            !{JsonNode here = Format.named(Format.named(node.path("backends"), chosen).path("tests"), test.path("name").asText());}
+            <td class="num" data-label="${node.path("node").asText()}">
+              @if(here.isMissingNode())
+                –
+              @elseif(here.path("passed").asBoolean())
+                ${Format.micros(here.path("micros").asDouble())}
+              @else
+                @template.ui.badge(text = "failed", tone = "bad")
+              @endif
+            </td>
+          @endfor
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(list = list)
+@endif
+`)

@@ -1,0 +1,76 @@
+@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.TokenRow
+@import java.util.List
+@param Frame frame
+@param TokenRow row
+!{JsonNode token = row.token();}
+@template.layout(frame = frame, actions = @`
+  @if(row.exists() && frame.may(AdminOperation.OBJECT_LIST))
+    <a class="button quiet" href="/slots/${row.slot()}/keys">Keys</a>
+  @endif
+  @if(row.exists())
+    @template.slotActions(frame = frame, row = row)
+  @endif
+`, content = @`
+@if(!row.exists())
+  @template.ui.empty(title = "This slot is empty", content = @`<p><a href="/slots">Go to the list of tokens</a></p>`)
+@else
+  <div class="columns">
+    <section aria-labelledby="facts">
+      <h2 id="facts">Token</h2>
+      <dl class="facts">
+        @template.ui.fact(name = "State", content = @`@template.ui.badge(text = row.state().text(), tone = row.state().tone())`)
+        @template.ui.fact(name = "Slot", value = row.slot())
+        @template.ui.fact(name = "Serial number", content = @`@template.ui.code(value = token.path("serial").asText(), what = "serial number")`)
+        @template.ui.fact(name = "Contents", value = row.contents())
+        @template.ui.fact(name = "Sessions", content = @`<a href="/sessions?slot=${row.slot()}">${Format.count(token.path("sessions").asLong())} open</a>`)
+      </dl>
+    </section>
+    <section aria-labelledby="access">
+      <h2 id="access">Access</h2>
+      <dl class="facts">
+        @template.ui.fact(name = "User PIN", value = token.at("/userPin/words").asText())
+        @template.ui.fact(name = "SO PIN", value = token.at("/soPin/words").asText())
+        @template.ui.fact(name = "New PINs", value = "at least " + token.path("minPinLength").asText() + " bytes")
+        @template.ui.fact(name = "Applications", content = @`
+          @for(String name : row.applications().stream().limit(10).toList())
+            <a href="/applications/${name}">${name}</a><br>
+          @else
+            none
+          @endfor
+          @if(row.applications().size() > 10)
+            <a href="/applications">and ${row.applications().size() - 10} more</a>
+          @endif
+        `)
+      </dl>
+    </section>
+  </div>
+  @if(!token.at("/userPin/owners").isEmpty() || !token.at("/soPin/owners").isEmpty())
+    <section aria-labelledby="failures">
+      <h2 id="failures">Wrong PINs since the last login</h2>
+      <table class="stack">
+        <thead><tr><th scope="col">Entered by</th><th scope="col">PIN</th><th scope="col">Failed</th><th scope="col">Attempts left</th><th scope="col">Next attempt</th></tr></thead>
+        <tbody>
+          @for(String pin : List.of("userPin", "soPin"))
+            @for(JsonNode owner : token.path(pin).path("owners").valueStream().limit(8).toList())
+              <tr>
+                <th scope="row">${owner.path("name").asText()}</th>
+                <td>${pin.equals("userPin") ? "User PIN" : "SO PIN"}</td>
+                <td data-label="Failed">${owner.path("failures").asText()}</td>
+                <td data-label="Attempts left">${owner.path("attemptsLeft").asText()}</td>
+                <td data-label="Next attempt">${TokenRow.nextAttempt(owner)}</td>
+              </tr>
+            @endfor
+          @endfor
+        </tbody>
+      </table>
+      @if(token.at("/userPin/owners").size() > 8 || token.at("/soPin/owners").size() > 8)
+        <p class="muted">There are more. The command at the top of the page lists all.</p>
+      @endif
+    </section>
+  @endif
+@endif
+`)

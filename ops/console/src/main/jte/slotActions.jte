@@ -1,0 +1,55 @@
+<%-- The changes of a token. --%>
+@import io.craton.hsm.core.admin.Permission
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.TokenRow
+@import java.util.Map
+@param Frame frame
+@param TokenRow row
+!{String path = "/slots/" + row.slot();}
+!{String about = "token " + row.name();}
+!{String minimum = "At least " + row.token().path("minPinLength").asText() + " bytes.";}
+!{Map<String, String> serial = Map.of("serial", row.token().path("serial").asText());}
+@if(frame.may(Permission.MANAGE_TOKENS))
+  @if(row.hasFailures("userPin"))
+    @template.ui.action(frame = frame, label = "Unlock user PIN", action = path + "/unlock", style = row.state().text().contains("locked") ? "primary" : "quiet", fields = Map.of("pin", "user"))
+  @endif
+  @if(row.hasFailures("soPin"))
+    @template.ui.action(frame = frame, label = "Unlock SO PIN", action = path + "/unlock", fields = Map.of("pin", "security-officer"))
+  @endif
+  @template.ui.menu(about = about, label = "Manage", content = @`
+    @template.ui.dialog(frame = frame, label = "Rename", about = about, action = path + "/rename", cli = row.cli("token rename") + " --label LABEL", content = @`
+      @template.ui.field(label = "Label", name = "label", value = row.label(), required = true, hint = "Keys, PINs and grants stay. Update the applications that find the token by its label.")
+    `)
+    @template.ui.dialog(frame = frame, label = "Set user PIN", action = path + "/user-pin", cli = row.cli("pin reset"), content = @`
+      <p>The current user PIN stops working. This also unlocks the user PIN.</p>
+      @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
+      @template.ui.field(label = "New user PIN", name = "newPin", type = "password", required = true, hint = minimum)
+    `)
+    @template.ui.dialog(frame = frame, label = "Change SO PIN", action = path + "/so-pin", cli = row.cli("pin change-so"), content = @`
+      <p>The current SO PIN stops working. A lost SO PIN cannot be recovered. The user PIN and the keys stay.</p>
+      @template.ui.field(label = "Current SO PIN", name = "soPin", type = "password", required = true)
+      @template.ui.field(label = "New SO PIN", name = "newPin", type = "password", required = true, hint = minimum)
+    `)
+    @template.ui.dialog(frame = frame, label = "Set minimum PIN length", submit = "Save", action = path + "/pin-policy", cli = row.cli("pin policy") + " --min-length BYTES", content = @`
+      @template.ui.field(label = "Minimum length", name = "minPinLength", type = "number", value = row.token().path("minPinLength").asText(), required = true, hint = "6 to 64 bytes. The current PINs stay valid.")
+    `)
+    @template.ui.dialog(frame = frame, label = "Trust transport key", submit = "Trust", action = path + "/trust", cli = row.cli("transfer trust") + " --label LABEL --fingerprint HEX FILE", content = @`
+      <p class="loss">Every extractable key of this token can then be sent to the owner of the transport key.</p>
+      @template.ui.field(label = "Name of the target", name = "label", required = true)
+      @template.ui.field(label = "Public key", name = "publicKey", type = "pem", required = true, placeholder = "-----BEGIN PUBLIC KEY-----")
+      @template.ui.field(label = "Fingerprint", name = "fingerprint", required = true, hint = "Get it from the operator of the target, in another way than the public key.")
+      @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
+    `)
+    @template.ui.confirm(frame = frame, label = "Initialise", about = about, action = path + "/initialise", loss = row.loss() + " The user PIN is removed.", type = row.name(), cli = row.cli("token init") + " --label LABEL", fields = Map.of("label", row.name()), content = @`
+      @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
+    `)
+    @template.ui.confirm(frame = frame, label = "Initialise without SO PIN", about = "(" + about + ")", action = path + "/force-init", loss = row.loss() + " Both PINs are replaced.", type = row.name(), cli = row.cli("token force-init"), fields = serial, content = @`
+      <p>The label and the grants stay. Another operator must approve this. Then submit this form again with the same PINs.</p>
+      @template.ui.field(label = "New SO PIN", name = "soPin", type = "password", required = true, hint = minimum)
+      @template.ui.field(label = "New user PIN", name = "userPin", type = "password", required = true)
+    `)
+    @template.ui.confirm(frame = frame, label = "Delete", about = about, action = path + "/blank", loss = row.loss() + row.lossOfGrants(), type = row.name(), cli = row.cli("token delete"), fields = serial, content = @`
+      <p>Another operator must approve this.</p>
+    `)
+  `)
+@endif

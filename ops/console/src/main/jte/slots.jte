@@ -1,0 +1,39 @@
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Listing
+@import io.craton.hsm.ops.console.TokenRow
+@param Frame frame
+@param Listing<TokenRow> tokens
+@param Long empty
+@template.layout(frame = frame, lead = empty == 0 ? "No empty slot is available." : "A new token takes the first empty slot.", actions = @`
+  @if(empty > 0 && frame.may(AdminOperation.TOKEN_CREATE))
+    @template.ui.dialog(frame = frame, label = "Create token", action = "/slots/create", style = "primary", submit = "Create", cli = "craton-admin token create --label LABEL", content = @`
+      @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the token by its label. At most 32 bytes.")
+      @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true, hint = "The security officer's PIN. It can set a new user PIN.")
+      @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true, hint = "Applications log in with it.")
+      @template.ui.field(label = "Minimum PIN length", name = "minPinLength", type = "number", hint = "Optional, 6 to 64 bytes.")
+    `)
+  @endif
+`, content = @`
+@if(tokens.rows().isEmpty())
+  @template.ui.empty(title = "No tokens", text = "A token holds keys. A security officer can create one.")
+@else
+  <table class="stack">
+    <thead><tr><th scope="col">Token</th><th scope="col">State</th><th scope="col">Slot</th><th scope="col">Contents</th><th scope="col" class="wide-only">Applications with access</th><th scope="col">Sessions</th></tr></thead>
+    <tbody>
+      @for(TokenRow row : tokens.rows())
+        <tr>
+          <th scope="row"><a href="/slots/${row.slot()}">${row.name()}</a></th>
+          <td>@template.ui.badge(text = row.state().text(), tone = row.state().tone())</td>
+          <td data-label="Slot">${row.slot()}</td>
+          <td>${row.exists() ? row.contents() : "Its leader does not answer."}</td>
+          <td class="wide-only">${row.exists() ? Format.count(row.applications().size()) : ""}</td>
+          <td data-label="Sessions">${row.exists() ? Format.count(row.token().path("sessions").asLong()) : "unknown"}</td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(list = tokens)
+@endif
+`)

@@ -1,0 +1,13 @@
+<%-- A button that makes a harmless change without asking. --%>
+@import io.craton.hsm.ops.console.page.Frame
+@import java.util.Map
+@param Frame frame
+@param String label
+@param String action
+@param String about = ""
+@param String style = "quiet"
+@param Map<String, String> fields = java.util.Map.of()
+<form class="action" method="post" action="${action}">
+  @template.ui.hidden(frame = frame, fields = fields)
+  <button type="submit" class="${style}">${label}@if(!about.isEmpty())<span class="unseen"> ${about}</span>@endif</button>
+</form>

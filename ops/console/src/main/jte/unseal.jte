@@ -1,0 +1,40 @@
+@import io.craton.hsm.ops.console.page.Assets
+@import com.fasterxml.jackson.databind.JsonNode
+@import java.util.List
+@import java.util.Optional
+@param String cluster
+@param String node
+@param Assets assets
+@param Optional<String> problem
+@param String waitingFor
+@param String done
+@param boolean needsMore
+@param List<JsonNode> recipients
+@template.alone(title = waitingFor.isEmpty() ? "Unseal nodes" : "This node is sealed", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
+@if(!done.isEmpty())
+  <div class="notice good" role="status"><strong>${done}</strong></div>
+@endif
+@if(needsMore)
+  @if(!waitingFor.isEmpty())
+    <p>It is ${waitingFor}.</p>
+  @endif
+  @if(!recipients.isEmpty())
+    <p>This node can pass the secret to these nodes, if they are sealed and have their recorded keys:</p>
+    <ul>
+      @for(JsonNode recipient : recipients)
+        <li><strong>${recipient.path("node").asText()}</strong> at ${recipient.path("host").asText()}</li>
+      @endfor
+    </ul>
+  @endif
+  <form class="fields" method="post" action="/unseal">
+    <div>
+      <label for="secret">Passphrase or share</label>
+      <input id="secret" name="secret" type="password" autocomplete="off" maxlength="1024" required autofocus>
+    </div>
+    <button type="submit">Submit</button>
+  </form>
+  <p class="muted small">This counts for all sealed nodes. Share holders can each use a different node, or run <code>craton-admin unseal</code>.</p>
+@else
+  <p>Unsealed nodes need a few seconds to start. Then <a href="/">open the console</a>.</p>
+@endif
+`)

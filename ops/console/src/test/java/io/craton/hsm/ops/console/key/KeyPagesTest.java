@@ -1,0 +1,142 @@
+package io.craton.hsm.ops.console.key;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.ops.console.page.Assets;
+import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.Form;
+import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class KeyPagesTest {
+    private final KeyFixture keys = new KeyFixture();
+    private final SignedInRequest request = new SignedInRequest(new ConsoleSession(keys.caller, "form"), keys.caller);
+    private final Routes routes = new Routes(keys.api);
+
+    @BeforeEach
+    void addPages() throws IOException {
+        PageWriter writer = new PageWriter(keys.node(), "test", Assets.load());
+        new KeyPages(keys.api, writer).addTo(routes);
+        new KeyForms(keys.api, writer).addTo(routes);
+    }
+
+    @AfterEach
+    void close() {
+        keys.close();
+    }
+
+    @Test
+    void asksForThePinAndThenGoesToTheKeyOfTheLink() {
+        String key = keys.generate("ec", "tls");
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains("User PIN", "name=\"key\" value=\"" + key + "\"");
+
+        assertThat(post("/slots/{slot}/open", "0", "", "pin=1234&key=" + key))
+                .isInstanceOfSatisfying(
+                        FormResult.Done.class, done -> assertThat(done.next()).isEqualTo("/slots/0/keys/" + key));
+    }
+
+    @Test
+    void listsAPairInOneRowWithTheChosenColumnsAndEscapesItsLabel() {
+        keys.sign("web", keys.generate("ec", "<b>tls"), Mechanism.ECDSA, 3);
+        open();
+
+        assertThat(page("/keys", "", Map.of()))
+                .containsOnlyOnce("&lt;b&gt;tls")
+                .contains("EC P-256", "by web")
+                .doesNotContain("<b>tls", "by certificate:anne");
+        assertThat(page("/slots/{slot}/keys", "", Map.of("show-created", "true", "search", "t'")))
+                .contains("No matching keys", "--search=");
+        assertThat(page("/slots/{slot}/keys", "", Map.of("show-created", "true")))
+                .contains("by certificate:anne")
+                .doesNotContain("by web");
+    }
+
+    @Test
+    void describesAKeyInWordsAndSaysWhatItsDestructionLoses() {
+        String key = keys.generate("ec", "tls");
+        keys.sign("web", key, Mechanism.ECDSA, 3);
+        open();
+
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains(
+                        "Sign and verify signatures",
+                        "Has never been exportable",
+                        "Uses per day",
+                        "3 recorded uses, most recently by application");
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of("view", "certificates")))
+                .contains("BEGIN PUBLIC KEY", "Create CSR");
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of("view", "attributes")))
+                .contains("never extractable");
+        assertThat(post("/slots/{slot}/keys/{key}/csr", "0", key, "subject=CN%3Dtls&names=a.example"))
+                .isInstanceOfSatisfying(
+                        FormResult.Shown.class,
+                        shown -> assertThat(shown.page().html())
+                                .contains("BEGIN CERTIFICATE REQUEST", "--san a.example"));
+    }
+
+    @Test
+    void destroysTheListedObjectsOnlyInTheTokenOfTheForm() {
+        String key = keys.generate("ec", "tls");
+        String form = "with=" + KeyFormat.otherObjects(keys.show(key));
+        open();
+
+        assertThat(post("/slots/{slot}/keys/{key}/destroy", "1", key, form)).isInstanceOf(FormResult.Rejected.class);
+        assertThat(keys.list(Map.of()).path("keys")).hasSize(1);
+        assertThat(post("/slots/{slot}/keys/{key}/destroy", "0", key, form)).isInstanceOf(FormResult.Done.class);
+        assertThat(keys.list(Map.of()).path("keys")).isEmpty();
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains("Key not found");
+    }
+
+    @Test
+    void setsShowsAndRemovesAUsageLimit() {
+        String key = keys.generate("ec", "tls");
+        Map<String, String> view = Map.of("view", "limits");
+        open();
+        assertThat(page("/slots/{slot}/keys/{key}", key, view)).contains("No usage limits", "Set limit");
+
+        assertThat(post("/slots/{slot}/keys/{key}/limits", "0", key, "operation=sign&total=2&perDay=5000000000"))
+                .isInstanceOf(FormResult.Done.class);
+        keys.sign("web", key, Mechanism.ECDSA, 3);
+        assertThat(page("/slots/{slot}/keys/{key}", key, view)).contains("sign, in total", "Reached");
+
+        assertThat(post("/slots/{slot}/keys/{key}/limits/remove", "0", key, "operation=sign&period=total"))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(page("/slots/{slot}/keys/{key}", key, view))
+                .contains("sign, per day")
+                .doesNotContain("Reached");
+    }
+
+    private void open() {
+        assertThat(post("/slots/{slot}/open", "0", "", "pin=1234")).isInstanceOf(FormResult.Done.class);
+    }
+
+    private String page(String path, String key, Map<String, String> query) {
+        return Objects.requireNonNull(routes.pages().get(path))
+                .render(request, new PageRequest(parameters("0", key), query, false))
+                .html();
+    }
+
+    private FormResult post(String path, String slot, String key, String fields) {
+        try (Form form = Form.read(fields.getBytes(StandardCharsets.UTF_8)).orElseThrow()) {
+            return Objects.requireNonNull(routes.forms().get(path))
+                    .handle(request.with(form), new PageRequest(parameters(slot, key), Map.of(), false));
+        }
+    }
+
+    private static Map<String, String> parameters(String slot, String key) {
+        return key.isEmpty() ? Map.of("slot", slot) : Map.of("slot", slot, "key", key);
+    }
+}

@@ -1,0 +1,106 @@
+package io.craton.hsm.ops.console.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.ops.console.MechanismFamily;
+import io.craton.hsm.ops.console.TokenProblem;
+import io.craton.hsm.ops.console.page.Chart.Series;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The logic behind the components that all pages share. */
+class ComponentsTest {
+    @Test
+    void showsAndReadsTimesInTheChosenZone() {
+        Times berlin = Times.in("Europe/Berlin");
+
+        assertThat(berlin.minute("2026-07-01T22:30:15Z")).isEqualTo("2026-07-02 00:30");
+        assertThat(berlin.parse("2026-01-01T12:00")).contains(Instant.parse("2026-01-01T11:00:00Z"));
+        assertThat(berlin.within("Since 2026-01-01T11:00:00Z.")).isEqualTo("Since 2026-01-01 12:00:00.");
+        assertThat(berlin.parse("soon")).isEmpty();
+        assertThat(Times.in("<script>")).isEqualTo(Times.UTC);
+    }
+
+    @Test
+    void sortsAndPagesAListAndKeepsItsFilters() {
+        Listing<Integer> list = numbers(Listing.PAGE_SIZE + 1, Map.of("sort", "-n", "page", "9", "q", "a&b"));
+
+        assertThat(list.rows()).containsExactly(0);
+        assertThat(list.range()).isEqualTo("21–21 of 21");
+        assertThat(list.previous()).isEqualTo("/n?page=1&q=a%26b&sort=-n");
+        assertThat(list.next()).isEmpty();
+        assertThat(list.sortedBy("n")).isEqualTo("/n?q=a%26b&sort=n");
+        assertThat(numbers(Listing.PAGE_SIZE, Map.of("sort", "?", "page", "x")).next())
+                .isEmpty();
+        assertThat(numbers(0, Map.of()).rows()).isEmpty();
+    }
+
+    private static Listing<Integer> numbers(int count, Map<String, String> query) {
+        return Listing.of(
+                "/n",
+                new PageRequest(Map.of(), query, false),
+                IntStream.range(0, count).boxed().toList(),
+                Map.of("n", Comparator.<Integer>naturalOrder()),
+                "n");
+    }
+
+    @Test
+    void interruptsALineWhereNothingWasMeasured() {
+        Series series = new Series("rate", List.of(0.0, 30.0, Double.NaN, 10.0));
+        Chart chart = new Chart(
+                "Rate", Chart.Style.LINES, Instant.EPOCH, Duration.ofMinutes(1), List.of(series), Format::rate);
+
+        assertThat(chart.top()).isEqualTo(40);
+        assertThat(chart.path(series)).isEqualTo("M0.5 100.0L1.5 25.0M3.5 75.0");
+        assertThat(chart.dots(series)).isEqualTo("M3.5 75.0h0");
+        assertThat(chart.describe(2, Times.in("Asia/Tokyo"))).isEqualTo("09:02: no data");
+    }
+
+    @Test
+    void readsGroupsOfCheckboxesUpToTheFieldLimit() {
+        try (Form form = Form.read("a%5B%5D=x&a%5B%5D=&a%5B%5D=y".getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()) {
+            assertThat(form.texts("a")).containsExactly("x", "y");
+        }
+        assertThat(Form.read("a[]=1&".repeat(Form.MAX_FIELDS).getBytes(StandardCharsets.UTF_8)))
+                .isPresent();
+        assertThat(Form.read("a[]=1&".repeat(Form.MAX_FIELDS + 1).getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
+    }
+
+    @Test
+    void quotesLabelsForTheShell() {
+        assertThat(CommandLines.quoted("web-1")).isEqualTo("web-1");
+        assertThat(CommandLines.quoted("it's $(id)\n")).isEqualTo("'it'\\''s $(id)'");
+    }
+
+    @Test
+    void everyMechanismHasAFamily() {
+        assertThat(Mechanism.values()).noneMatch(each -> MechanismFamily.named(each.name()) == MechanismFamily.OTHER);
+        assertThat(MechanismFamily.named("SHA256_RSA_PKCS")).isEqualTo(MechanismFamily.RSA);
+    }
+
+    @Test
+    void listsTheSeriousProblemsOfTokensFirst() throws IOException {
+        String slots = """
+                [{"slot":0,"answers":true,"token":{"initialized":true,"label":"a","maxSessions":9,
+                  "userPin":{"set":true,"failures":2}}},
+                 {"slot":1,"answers":true,"token":{"initialized":true,"label":"b","maxSessions":9,"userPin":{"set":true}}},
+                 {"slot":2,"answers":true,"token":{"initialized":false}},
+                 {"slot":3,"answers":false}]""";
+
+        assertThat(TokenProblem.of(new ObjectMapper().readTree(slots)))
+                .containsExactly(
+                        new TokenProblem(3, "Slot 3", true, "unreachable"),
+                        new TokenProblem(0, "a", false, "2 wrong PINs"));
+    }
+}

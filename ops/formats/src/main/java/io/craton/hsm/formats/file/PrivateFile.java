@@ -1,0 +1,53 @@
+package io.craton.hsm.formats.file;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Writes files that only their owner can access (mode 0600). */
+public final class PrivateFile {
+    private PrivateFile() {}
+
+    /** Writes the content of a file. */
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** {@link #replace(Path, Content)} with these bytes. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        replace(file, out -> out.write(content));
+    }
+
+    /**
+     * Replaces the file atomically and durably: after a crash it has either the old or the new content. Creates the
+     * parent directory if it is missing.
+     */
+    public static void replace(Path file, Content content) throws IOException {
+        Path absolute = file.toAbsolutePath();
+        Path directory = absolute.resolveSibling(".").normalize();
+        Files.createDirectories(directory);
+        Path written = Files.createTempFile(
+                directory,
+                absolute.getFileName() + "-",
+                ".new",
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try {
+            try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE);
+                    OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel))) {
+                content.writeTo(out);
+                out.flush();
+                channel.force(true);
+            }
+            Directories.move(written, absolute);
+        } finally {
+            Files.deleteIfExists(written);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.craton.hsm.formats.log;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.Anchor;
+import io.craton.hsm.core.audit.AnchorCheck;
+import io.craton.hsm.core.audit.ChainCheck;
+import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.core.audit.Finding;
+import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.core.codec.CorruptRecordException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/** Verifies exported audit logs offline, in bounded memory. Not thread-safe. */
+public final class Verification {
+    /** The maximum number of findings listed. All findings are counted. */
+    public static final int MAX_LISTED = 1_000;
+
+    private static final long PROGRESS_EVERY = 1_000_000;
+
+    /**
+     * The result for one node's log.
+     *
+     * @param first the lowest sequence number
+     * @param last the highest sequence number
+     * @param head the hash of the last record; empty if there are no records
+     * @param anchored the sequence number of the last record that matches an anchor; later records are protected only
+     *     by the hash chain
+     * @param signed the node's last anchor that the latest checkpoint covers
+     * @param omittedUntil the latest time at which the node anchored a record before {@code first}
+     */
+    public record Log(
+            String node,
+            long first,
+            long last,
+            long records,
+            Optional<Octets> head,
+            long anchored,
+            Optional<Anchor> signed,
+            Instant omittedUntil) {
+        private boolean isSigned() {
+            return signed.filter(anchor -> first <= anchor.last() && anchor.last() <= anchored)
+                    .isPresent();
+        }
+    }
+
+    /**
+     * @param findings at most {@link #MAX_LISTED}
+     * @param found the total number of findings
+     * @param others files that are not audit files
+     * @param head the signed checkpoint of the largest tree
+     */
+    public record Result(
+            List<Log> logs, List<Finding> findings, long found, List<Path> others, Optional<Checkpoint.Signed> head) {
+        public boolean isWhole() {
+            return found == 0 && others.isEmpty() && !logs.isEmpty();
+        }
+    }
+
+    private final List<NoteKey> keys;
+    private final LongConsumer progress;
+    private final List<Finding> findings = new ArrayList<>();
+    private long found;
+    private long read;
+
+    /** Of the log that is being checked. */
+    private Optional<Anchor> signed = Optional.empty();
+
+    private Instant omittedUntil = Instant.MIN;
+
+    /**
+     * @param keys the nodes' public keys, a majority of which must have signed each checkpoint; if empty, signatures
+     *     are not checked
+     * @param progress called periodically with the number of records read
+     */
+    public Verification(List<NoteKey> keys, LongConsumer progress) {
+        this.keys = List.copyOf(keys);
+        this.progress = progress;
+    }
+
+    /** @param paths plain or compressed files in any order, or directories that contain them */
+    public Result check(List<Path> paths) throws IOException {
+        LogFiles files = LogFiles.of(paths);
+        TreeCheck tree = new TreeCheck(keys, this::add);
+        tree.check(files.trees());
+        List<Log> logs = new ArrayList<>();
+        for (var node : files.nodes().entrySet()) {
+            logs.add(check(node.getKey(), node.getValue(), tree));
+        }
+        // One signed anchor protects all earlier records of its node through the hash chain, so old ones may be gone.
+        long omitted = tree.omitted().size();
+        if (omitted > 0 && logs.stream().anyMatch(log -> !log.isSigned())) {
+            add(new Finding(TreeCheck.TREE, 0, omitted - 1, "anchors missing"));
+        }
+        return new Result(logs, List.copyOf(findings), found, files.others(), tree.latest());
+    }
+
+    private Log check(String node, List<LogFiles.Part> parts, TreeCheck tree) throws IOException {
+        try (TreeCheck.Leaves leaves = tree.leaves()) {
+            signed = Optional.empty();
+            long first = parts.getFirst().begin().sequence();
+            omittedUntil = first > 1 && tree.omitted().size() > 0 ? firstAnchorTime(node, tree) : Instant.MIN;
+            long size = tree.latest().map(head -> head.checkpoint().size()).orElse(0L);
+            return check(node, parts, new AnchorCheck(node, () -> next(leaves, node, size, first), this::add));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** The anchors that are gone are not later than this. */
+    private static Instant firstAnchorTime(String node, TreeCheck tree) throws IOException {
+        try (TreeCheck.Leaves leaves = tree.leaves()) {
+            for (Optional<TreeCheck.Leaf> leaf = leaves.next(); leaf.isPresent(); leaf = leaves.next()) {
+                if (leaf.get().isOf(node)) {
+                    return leaf.get().signed().anchor().time();
+                }
+            }
+            return Instant.MAX;
+        } catch (CorruptRecordException e) {
+            // Already reported by the tree check.
+            return Instant.MAX;
+        }
+    }
+
+    private Optional<Anchor> next(TreeCheck.Leaves leaves, String node, long signedSize, long first) {
+        try {
+            Optional<TreeCheck.Leaf> leaf = leaves.next();
+            while (leaf.isPresent() && !leaf.get().isOf(node)) {
+                leaf = leaves.next();
+            }
+            if (leaf.isPresent() && leaf.get().index() < signedSize) {
+                signed = Optional.of(leaf.get().signed().anchor());
+            }
+            Optional<Anchor> anchor = leaf.map(it -> it.signed().anchor());
+            anchor.filter(it -> it.first() < first && it.time().isAfter(omittedUntil))
+                    .ifPresent(it -> omittedUntil = it.time());
+            return anchor;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (CorruptRecordException e) {
+            // Already reported by the tree check.
+            return Optional.empty();
+        }
+    }
+
+    private Log check(String node, List<LogFiles.Part> parts, AnchorCheck anchors) throws IOException {
+        ChainCheck check = new ChainCheck(node, anchors, this::add);
+        for (LogFiles.Part part : parts) {
+            try (Lines lines = Lines.of(part.file())) {
+                for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
+                    check.accept(line.get());
+                    read++;
+                    if (read % PROGRESS_EVERY == 0) {
+                        progress.accept(read);
+                    }
+                }
+                if (lines.restBytes() > 0) {
+                    add(new Finding(node, check.last() + 1, check.last() + 1, "truncated record in " + part.file()));
+                }
+            }
+        }
+        check.end();
+        return new Log(
+                node,
+                check.first(),
+                check.last(),
+                check.records(),
+                check.head(),
+                anchors.anchored(),
+                signed,
+                omittedUntil);
+    }
+
+    private void add(Finding finding) {
+        found++;
+        if (findings.size() < MAX_LISTED) {
+            findings.add(finding);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.craton.hsm.formats.query;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.id.Caller;
+import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.RecordLine;
+import io.craton.hsm.formats.record.AuditRecord;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Runs one step of {@link LogQuestion.Uses}. Not thread-safe. */
+final class UseCounter {
+    /** A step ends with this many counts, so that its answer fits into a message. */
+    static final int MAX_COUNTS = 100;
+
+    /** @param uses one entry if the record concerns a selected key, otherwise none */
+    private record Facts(List<UseCount.Use> uses, boolean succeeded, List<String> sources, List<KeyHistory> keys) {}
+
+    private final LogQuestion.Uses question;
+    private final Set<KeyHistory.Handle> selected;
+    private final RecordLine.Cache<Facts> facts = new RecordLine.Cache<>(this::facts);
+    private final Map<UseCount.Use, UseCount> counts = new LinkedHashMap<>();
+    private final Map<KeyHistory.Handle, KeyHistory> keys = new LinkedHashMap<>();
+    private long lastUse;
+
+    UseCounter(LogQuestion.Uses question) {
+        this.question = question;
+        this.selected = Set.copyOf(question.keys());
+    }
+
+    LogQuestion.FoundUses in(OldestFirst log, Duration budget) throws IOException {
+        KeyQuery query = question.query();
+        OldestFirst.Position position = log.read(query.since(), query.until(), question.from(), budget, this::visit);
+        return new LogQuestion.FoundUses(List.copyOf(counts.values()), List.copyOf(keys.values()), lastUse, position);
+    }
+
+    private boolean visit(RecordLine line) {
+        if (question.query().covers(line.time())) {
+            facts.apply(line).ifPresent(found -> count(found, line));
+        }
+        return counts.size() < MAX_COUNTS;
+    }
+
+    private void count(Facts found, RecordLine line) {
+        int done = found.succeeded() ? 1 : 0;
+        for (UseCount.Use use : found.uses()) {
+            counts.merge(
+                    use,
+                    new UseCount(use, done, 1 - done, line.time(), line.time(), found.sources(), false),
+                    UseCount::plus);
+            lastUse = line.sequence();
+        }
+        found.keys().forEach(key -> keys.merge(key.key(), key, KeyHistory::plus));
+    }
+
+    private Facts facts(AuditRecord record) {
+        // A request to the API has a record of its own, in addition to the record of what it did on the token.
+        List<AuditRecord.Named> objects = AdminOperation.named(record.operation())
+                        .isPresent()
+                ? List.of()
+                : record.namedObjects().stream()
+                        .filter(it -> isFollowed(record, it) || question.query().selects(record, it))
+                        .toList();
+        return new Facts(
+                objects.stream().limit(1).map(it -> use(record, it)).toList(),
+                record.succeeded(),
+                record.source().isEmpty() ? List.of() : List.of(record.source()),
+                objects.stream()
+                        .filter(it -> isFollowed(record, it))
+                        .map(it -> KeyHistory.of(record, it))
+                        .toList());
+    }
+
+    private boolean isFollowed(AuditRecord record, AuditRecord.Named object) {
+        return selected.contains(new KeyHistory.Handle(record.slot(), object.handle()));
+    }
+
+    private static UseCount.Use use(AuditRecord record, AuditRecord.Named object) {
+        String operation = operation(record, object);
+        if (record.actor().has("operator")) {
+            return new UseCount.Use(
+                    Caller.Kind.OPERATOR, record.actor().path("operator").asText(), operation);
+        }
+        String name = record.applicationName();
+        String process = record.actor().path("application").asText();
+        // A record may lack the name, but all processes of an application have the same start of their ID.
+        String unnamed = "unnamed " + process.substring(0, Math.min(process.length(), 2 * OwnerId.BYTES));
+        return new UseCount.Use(Caller.Kind.APPLICATION, name.isEmpty() ? unnamed : name, operation);
+    }
+
+    private static String operation(AuditRecord record, AuditRecord.Named object) {
+        String operation = record.operation();
+        if (operation.equals("Begin")) {
+            return switch (record.details().path("use").asText()) {
+                case "SIGN" -> "Sign";
+                case "VERIFY" -> "Verify";
+                case "ENCRYPT" -> "Encrypt";
+                case "DECRYPT" -> "Decrypt";
+                default -> operation;
+            };
+        }
+        boolean isResult = object.role().startsWith("object")
+                && (record.details().has("key") || record.details().has("source"));
+        if (!isResult) {
+            return operation;
+        }
+        return operation + (operation.equals("WrapKey") ? " (exported this key)" : " (created this key)");
+    }
+}

@@ -1,0 +1,195 @@
+package io.craton.hsm.formats.record;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.audit.AuditEntry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A parsed audit record. Callers must not modify {@code fields} or {@code details}.
+ *
+ * @param line the original line without its terminator; the hash chain is computed over it
+ * @param fields the parsed JSON
+ * @param operation the name of the operation
+ * @param details the details of the operation
+ */
+public record AuditRecord(String line, JsonNode fields, Instant time, String operation, ObjectNode details) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The end of the name of the detail with an object's label; see {@link #prefix}. */
+    public static final String LABEL = "_label";
+
+    /** The same for its CKA_ID. */
+    public static final String ID = "_id";
+
+    /** The detail with the label that a change gives to an object. */
+    public static final String NEW_LABEL = "new_label";
+
+    /**
+     * An object in a record. Its label and ID are empty if it has none, or if the record does not have them.
+     *
+     * @param role the detail that contains its handle
+     */
+    public record Named(String role, String handle, String label, String id) {}
+
+    /** The details that contain object handles. */
+    private static final List<String> OBJECTS =
+            List.of("key", "other_keys", "object", "objects", "source", "public_key", "private_key");
+
+    /** Returns empty if the line is not a record. Does not verify the hash chain. */
+    public static Optional<AuditRecord> parse(byte[] line) {
+        try {
+            JsonNode fields = JSON.readTree(line);
+            JsonNode operation = fields.path("operation");
+            if (operation.size() != 1) {
+                return Optional.empty();
+            }
+            Map.Entry<String, JsonNode> only =
+                    operation.properties().stream().findFirst().orElseThrow(IOException::new);
+            return only.getValue() instanceof ObjectNode details
+                    ? Optional.of(new AuditRecord(
+                            new String(line, StandardCharsets.UTF_8),
+                            fields,
+                            Instant.parse(fields.path("time").asText()),
+                            only.getKey(),
+                            details))
+                    : Optional.empty();
+        } catch (IOException | DateTimeException e) {
+            // Files can contain other kinds of lines, and detecting tampering is left to verification.
+            return Optional.empty();
+        }
+    }
+
+    public String node() {
+        return fields.path("node").asText();
+    }
+
+    /** The record's sequence number in its node's log. */
+    public long sequence() {
+        return fields.path("sequence").asLong();
+    }
+
+    /** An object with {@code application} and {@code name}, {@code operator}, or {@code node}. */
+    public JsonNode actor() {
+        return fields.path("actor");
+    }
+
+    public String result() {
+        return fields.path("result").asText();
+    }
+
+    public boolean succeeded() {
+        return result().equals(AuditEntry.SUCCESS);
+    }
+
+    /** Whether this is a change that may or may not have been made. */
+    public boolean hasUnknownOutcome() {
+        return result().equals(AuditEntry.UNKNOWN);
+    }
+
+    /** Whether the operation is one with which an application creates, changes or deletes something. */
+    public boolean changesToken() {
+        return slot() >= 0 && OcsfEvent.isChange(operation);
+    }
+
+    /** The request ID; empty if the record was not caused by a request. */
+    public String request() {
+        return fields.path("request").asText();
+    }
+
+    /** The handles of all objects that were used or created. */
+    public List<String> objects() {
+        return namedObjects().stream().map(Named::handle).toList();
+    }
+
+    /** All objects that were used or created. The key that performed the operation is first. */
+    public List<Named> namedObjects() {
+        List<Named> all = new ArrayList<>();
+        for (String role : OBJECTS) {
+            String[] handles = details.path(role).asText().split(" ", -1);
+            for (int i = 0; i < handles.length && !handles[i].isEmpty(); i++) {
+                String prefix = prefix(role, i);
+                all.add(new Named(
+                        role,
+                        handles[i],
+                        details.path(prefix + LABEL).asText(),
+                        details.path(prefix + ID).asText()));
+            }
+        }
+        return all;
+    }
+
+    /** The start of the names of the details that describe one of the handles in the detail {@code role}. */
+    public static String prefix(String role, int index) {
+        return index == 0 ? role : role + "_" + (index + 1);
+    }
+
+    /** The label of the first object that has one; empty if none has. */
+    public String keyLabel() {
+        return namedObjects().stream()
+                .map(Named::label)
+                .filter(label -> !label.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Empty unless the operation sets a label. */
+    public String newLabel() {
+        return details.path(NEW_LABEL).asText();
+    }
+
+    /** Empty if no application acted. */
+    public String applicationName() {
+        return actor().path("name").asText();
+    }
+
+    /** The application or operator, or for older records the ID of the process. */
+    public String actorName() {
+        if (actor().has("operator")) {
+            return actor().path("operator").asText().isEmpty()
+                    ? "unknown"
+                    : actor().path("operator").asText();
+        }
+        return applicationName().isEmpty() ? actor().path("application").asText("the node") : applicationName();
+    }
+
+    /** The details for a table that has columns for {@link #token} and {@link #keyLabel}. */
+    public List<Map.Entry<String, JsonNode>> otherDetails() {
+        String label = keyLabel();
+        return details.properties().stream()
+                .filter(it ->
+                        !it.getKey().equals("fips_approved") && !it.getKey().equals("token"))
+                .filter(it -> !it.getKey().endsWith(LABEL)
+                        || it.getKey().equals(NEW_LABEL)
+                        || !it.getValue().asText().equals(label))
+                .toList();
+    }
+
+    /** The address or local user of the actor; empty if the record has none. */
+    public String source() {
+        return actor().path("source").asText();
+    }
+
+    /** The source if it is an IP address, otherwise empty. */
+    String address() {
+        return source().matches("[0-9.]+|[0-9a-fA-F.]*:[0-9a-fA-F:.]*(%.+)?") ? source() : "";
+    }
+
+    /** The slot number, or -1. */
+    public int slot() {
+        return details.path("slot").asInt(-1);
+    }
+
+    /** The label of the token; empty if the record has none. */
+    public String token() {
+        return details.path("token").asText();
+    }
+}

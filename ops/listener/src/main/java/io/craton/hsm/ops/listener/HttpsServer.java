@@ -1,0 +1,127 @@
+package io.craton.hsm.ops.listener;
+
+import io.javalin.Javalin;
+import io.javalin.config.JavalinConfig;
+import io.javalin.util.JavalinBindException;
+import io.javalin.util.JavalinException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.thread.VirtualThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An HTTPS listener (HTTP/1.1 and HTTP/2) with limits on connections and requests. Each request runs on a virtual
+ * thread. Thread-safe.
+ */
+public final class HttpsServer implements AutoCloseable {
+    /** The largest API request is a template that contains a certificate. */
+    public static final int MAX_BODY_BYTES = 64 * 1024;
+
+    private static final int MAX_CONCURRENT_TASKS = 96;
+    private static final int MAX_HEADER_BYTES = 16 * 1024;
+    private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final Duration STOP = Duration.ofSeconds(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpsServer.class);
+
+    private final Javalin server;
+
+    private HttpsServer(Javalin server) {
+        this.server = server;
+    }
+
+    /**
+     * Starts listening.
+     *
+     * @param name the listener's name in error messages
+     * @param routes registers the request handlers
+     * @throws IOException with a one-line message if the address cannot be bound
+     */
+    public static HttpsServer start(String name, ListenerSettings settings, Consumer<JavalinConfig> routes)
+            throws IOException {
+        try {
+            Javalin server = Javalin.create(config -> {
+                configure(config, settings);
+                routes.accept(config);
+            });
+            server.start();
+            return new HttpsServer(server);
+        } catch (JavalinBindException e) {
+            throw new IOException(
+                    "the " + name + " listener cannot listen on " + settings.host() + ":" + settings.port() + ": "
+                            + rootMessage(e),
+                    e);
+        } catch (RuntimeException e) {
+            throw new IOException("the " + name + " listener failed to start: " + rootMessage(e), e);
+        }
+    }
+
+    private static String rootMessage(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null && root.getCause() != root) {
+            root = root.getCause();
+        }
+        return String.valueOf(root.getMessage()).lines().findFirst().orElse("");
+    }
+
+    /** The port that this listener is bound to. */
+    public int port() {
+        return server.port();
+    }
+
+    private static void configure(JavalinConfig config, ListenerSettings settings) {
+        config.startup.showJavalinBanner = false;
+        config.startup.showOldJavalinVersionWarning = false;
+        config.startup.startupWatcherEnabled = false;
+        config.http.maxRequestSize = MAX_BODY_BYTES;
+        config.http.prefer405over404 = true;
+        config.jetty.threadPool = new VirtualThreadPool(MAX_CONCURRENT_TASKS);
+        config.jetty.addConnector((server, http) -> connector(server, http, settings));
+        config.jetty.modifyServer(server -> {
+            server.setStopTimeout(STOP.toMillis());
+            server.setHandler(RequestBufferHandler.create());
+        });
+    }
+
+    private static Connector connector(Server server, HttpConfiguration http, ListenerSettings settings) {
+        http.setSendServerVersion(false);
+        http.setRequestHeaderSize(MAX_HEADER_BYTES);
+        http.addCustomizer(new HostCheck());
+        ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory();
+        alpn.setDefaultProtocol("http/1.1");
+        ServerConnector connector = new ServerConnector(
+                server,
+                1,
+                1,
+                new SslConnectionFactory(new ListenerTls(settings.tls()), alpn.getProtocol()),
+                alpn,
+                new HTTP2ServerConnectionFactory(http),
+                new HttpConnectionFactory(http));
+        connector.setHost(settings.host());
+        connector.setPort(settings.port());
+        connector.setIdleTimeout(IDLE.toMillis());
+        connector.addEventListener(new ConnectionWatch(connector.getScheduler()));
+        return connector;
+    }
+
+    /** Stops listening and waits up to two seconds for requests in progress. */
+    @Override
+    public void close() {
+        try {
+            server.stop();
+        } catch (JavalinException e) {
+            // Jetty has stopped anyway. It fails here if a client disconnects at the wrong moment (12.1.12).
+            LOG.warn("an HTTPS listener did not stop gracefully: {}", rootMessage(e));
+        }
+    }
+}

@@ -1,0 +1,322 @@
+package io.craton.hsm.ops;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.hsm.StageClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Enforces the module dependencies listed in docs/architecture.md. */
+class ArchitectureTest {
+    private static final String ROOT = "io.craton.hsm.";
+    private static final int MAX_FILES_IN_PACKAGE = 40;
+
+    /** A program of its own, which has no crypto module. No other module may use it. */
+    private static final String SETUP_PROGRAM = ROOT + "ops.setup..";
+
+    private static final String[] FRAMEWORKS_AND_FILES = {
+        "org.apache.pekko..",
+        "org.apache.ratis..",
+        "org.rocksdb..",
+        "com.esotericsoftware..",
+        "com.amazon..",
+        "org.bouncycastle..",
+        "java.net..",
+        "java.nio.file..",
+        "java.nio.channels.."
+    };
+
+    /** A Maven module: its packages, and the modules it may use, with all that those may use. */
+    record Module(String name, List<String> packages, List<Module> mayUse) {
+        Module(String name, String packages, Module... mayUse) {
+            this(name, Stream.of(packages.split(" ")).map(each -> ROOT + each).toList(), List.of(mayUse));
+        }
+
+        String[] ownPackages() {
+            return packages.toArray(String[]::new);
+        }
+
+        String[] visiblePackages() {
+            return Stream.concat(
+                            packages.stream(),
+                            mayUse.stream().map(Module::visiblePackages).flatMap(Stream::of))
+                    .distinct()
+                    .toArray(String[]::new);
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private static final Module CORE = new Module("cluster-core", "core..");
+    private static final Module RAFT = new Module("raft", "raft..", CORE);
+    private static final Module CRYPTO = new Module("crypto-backend/module", "crypto..", CORE);
+    private static final Module CRYPTOKI = new Module("crypto-backend/cryptoki", "cryptoki..", CORE);
+    private static final Module AUTH = new Module("auth", "auth..", CORE);
+    private static final Module FORMATS = new Module("ops/formats", "formats..", CORE);
+    private static final Module API = new Module("ops/api", "ops.api..", CORE);
+    private static final Module LISTENER = new Module("ops/listener", "ops.listener..", CORE);
+    private static final Module ACTORS = new Module("token-actors/cluster", "actors..", CRYPTO);
+    private static final Module KEYS = new Module("token-actors/keys", "keys..", CRYPTO, FORMATS);
+    private static final Module GATEWAY = new Module("pkcs11-gateway/server", "gateway..", AUTH);
+    private static final Module AUDIT = new Module("ops/audit", "ops.audit..", ACTORS, AUTH, FORMATS);
+    private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CRYPTOKI, FORMATS, API);
+    private static final Module CLUSTER = new Module(
+            "ops/cluster",
+            "ops.config.. ops.members.. ops.keyring.. ops.backup.. ops.upgrade.. ops.applications..",
+            RAFT,
+            CRYPTOKI,
+            AUDIT);
+    private static final Module ADMIN = new Module(
+            "ops/admin",
+            "ops.admin.. ops.alerts.. ops.monitor.. ops.route.. ops.rest.. ops.approvals.. ops.operators.. "
+                    + "ops.http.. ops.attest.. ops.grpc.. ops.jmx.. ops.metrics..",
+            CLUSTER,
+            KEYS,
+            API,
+            LISTENER);
+    private static final Module CONSOLE = new Module("ops/console", "ops.console..", ADMIN);
+    private static final Module CERTIFICATION = new Module("ops/certification", "ops.cert..", CLI, CLUSTER);
+    private static final Module SETUP = new Module("ops/setup", "ops.setup..", CLI);
+    private static final Module NODE =
+            new Module("ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, CLI, CONSOLE);
+
+    static List<Module> modules() {
+        return List.of(
+                CORE,
+                RAFT,
+                CRYPTO,
+                CRYPTOKI,
+                AUTH,
+                FORMATS,
+                API,
+                LISTENER,
+                ACTORS,
+                KEYS,
+                GATEWAY,
+                AUDIT,
+                CLI,
+                CLUSTER,
+                ADMIN,
+                CONSOLE,
+                CERTIFICATION,
+                SETUP,
+                NODE);
+    }
+
+    private static JavaClasses classes;
+
+    @BeforeAll
+    static void importClasses() {
+        classes = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("-tests.jar"))
+                .importPackages("io.craton.hsm");
+    }
+
+    @Test
+    void assignsEveryClassToAModule() {
+        String[] known =
+                modules().stream().flatMap(module -> module.packages().stream()).toArray(String[]::new);
+
+        classes().should().resideInAnyPackage(known).check(classes);
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void enforcesModuleDependencies(Module module) {
+        noClasses()
+                .that(resideInAnyPackage(module.ownPackages()))
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage("io.craton.hsm..").and(not(resideInAnyPackage(module.visiblePackages()))))
+                .check(classes);
+    }
+
+    @Test
+    void keepsFrameworksAndProvidersOutOfTheCore() {
+        noClasses()
+                .that(resideInAPackage(ROOT + "core..").and(not(resideInAPackage(ROOT + "core.tls.."))))
+                // Only benchmarks make it write its file.
+                .and(not(equivalentTo(StageClock.class)))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(FRAMEWORKS_AND_FILES))
+                .allowEmptyShould(true)
+                .check(classes);
+    }
+
+    /** All modules read PEM files through the same code. */
+    @Test
+    void keepsEverythingButTheJdkOutOfTlsMaterial() {
+        classes()
+                .that(resideInAPackage(ROOT + "core.tls.."))
+                .should()
+                .onlyDependOnClassesThat(resideInAnyPackage(ROOT + "core.tls..", "java..", "javax..", "org.jspecify..")
+                        // It only wraps the JDK's digest.
+                        .or(equivalentTo(Sha256.class)))
+                .check(classes);
+    }
+
+    @Test
+    void keepsRatisInTheRaftModuleAndItsOwner() {
+        noClasses()
+                .that(not(resideInAPackage(ROOT + "raft..")))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("org.apache.ratis..", "org.rocksdb.."))
+                .allowEmptyShould(true)
+                .check(classes);
+    }
+
+    @Test
+    void keepsPackagesFreeOfCycles() {
+        slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(classes);
+    }
+
+    @Test
+    void keepsPackagesSmall() throws IOException {
+        Map<String, Long> files = new TreeMap<>();
+        for (Path module : Repository.modules()) {
+            Path sources = module.resolve("src/main/java");
+            if (Files.isDirectory(sources)) {
+                try (Stream<Path> found = Files.find(sources, Integer.MAX_VALUE, (_, file) -> file.isRegularFile())) {
+                    found.forEach(file ->
+                            files.merge(String.valueOf(sources.relativize(file).getParent()), 1L, Long::sum));
+                }
+            }
+        }
+
+        assertThat(files.remove("io/craton/hsm/crypto/engine")).isNotNull();
+        assertThat(files)
+                .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MAX_FILES_IN_PACKAGE));
+    }
+
+    @Test
+    void keepsActorsAndHttpOutOfTheKeyService() {
+        noClasses()
+                .that(resideInAnyPackage(KEYS.ownPackages()))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "org.apache.pekko..", "io.javalin..", "org.eclipse.jetty..", "java.net.http.."))
+                .check(classes);
+    }
+
+    @Test
+    void keepsProvidersBehindTheCryptoModule() {
+        noClasses()
+                .that(not(resideInAnyPackage(ROOT + "crypto..", SETUP_PROGRAM)))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("com.amazon..", "org.bouncycastle.."))
+                .allowEmptyShould(true)
+                .check(classes);
+    }
+
+    /** It uses Bouncy Castle to encode certificates, and the JDK for keys and signatures. */
+    @Test
+    void keepsProvidersOutOfTheSetupProgram() {
+        String[] encoders = Stream.of("asn1", "cert", "operator", "util")
+                .map(each -> "org.bouncycastle." + each + "..")
+                .toArray(String[]::new);
+        noClasses()
+                .that(resideInAPackage(SETUP_PROGRAM))
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("com.amazon..", "org.bouncycastle..").and(not(resideInAnyPackage(encoders))))
+                .check(classes);
+    }
+
+    /**
+     * The packages of the crypto module share types that read key material or bypass its gate. Java makes those public,
+     * so this rule keeps other modules from using them.
+     */
+    @Test
+    void keepsTheInternalsOfTheCryptoModuleFromOtherModules() {
+        String internal = "adapter|backend|encoding|engine|integrity|key|memory|selftest|stateful";
+        String exported =
+                "UsableKey|PartialOperation|SignedFile|SigningKey|GeneratedKeyPair|KeyImport|KeyPairParameters"
+                        + "|SecretMemory|SecretMemoryException|BackendStatus|SelfTest|SelfTestResult"
+                        + "|PemBlock|KeyTemplates|SignatureScheme|CryptoStartException";
+        noClasses()
+                // Key files are converted with the module's encodings.
+                .that(not(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..")))
+                .should()
+                .dependOnClassesThat(
+                        nameMatching(ROOT + "crypto.((" + internal + ")\\..*|CryptoStart(\\$.*)?|BackendLoader.*)")
+                                .and(not(nameMatching(".*\\.(" + exported + ")(\\$.*)?"))))
+                .check(classes);
+    }
+
+    /** Other modules may use the crypto module's random generator, but must not create their own. */
+    @Test
+    void keepsTheMakingOfRandomBytesInTheCryptoModule() {
+        noClasses()
+                .that(not(resideInAnyPackage(ROOT + "crypto.random..", SETUP_PROGRAM)))
+                .and()
+                .doNotHaveFullyQualifiedName(ROOT + "ops.cli.cluster.NewShares")
+                .should()
+                .callCodeUnitWhere(describe(
+                        "a SecureRandom is made",
+                        call -> call.getTargetOwner().isAssignableTo(SecureRandom.class)
+                                && (call.getName().equals("<init>")
+                                        || call.getName().startsWith("getInstance"))))
+                .check(classes);
+    }
+
+    /**
+     * A byte-by-byte comparison leaks the length of the matching prefix through timing. Known answers are not secret.
+     */
+    @Test
+    void comparesBytesInConstantTimeWhereSecretsAre() {
+        noClasses()
+                .that(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..", ROOT + "auth.."))
+                .and()
+                .haveSimpleNameNotEndingWith("Answers")
+                .should()
+                .callMethod(Arrays.class, "equals", byte[].class, byte[].class)
+                .check(classes);
+    }
+
+    @Test
+    void confinesPkcs11NumbersToTheGatewayAndTheClientOfOtherModules() {
+        fields().that()
+                .haveNameMatching("CK[RAMOKFUS]_.*")
+                .should()
+                .beDeclaredInClassesThat(resideInAnyPackage(ROOT + "gateway..", ROOT + "cryptoki.."))
+                .allowEmptyShould(true)
+                .check(classes);
+        classes()
+                .that()
+                .haveNameMatching(".*\\.Ck[ramokfus]")
+                .should()
+                .resideInAPackage(ROOT + "gateway..")
+                .allowEmptyShould(true)
+                .check(classes);
+    }
+}

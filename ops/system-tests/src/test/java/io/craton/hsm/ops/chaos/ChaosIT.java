@@ -1,0 +1,287 @@
+package io.craton.hsm.ops.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.craton.hsm.formats.log.Search;
+import io.craton.hsm.ops.chaos.BrokenBuild.Mistake;
+import io.craton.hsm.ops.chaos.ChaosClients.Token;
+import io.craton.hsm.ops.chaos.ChaosRun.Findings;
+import io.craton.hsm.ops.chaos.Observation.Act;
+import io.craton.hsm.ops.chaos.Observation.Result;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs a cluster under faults; see {@code bin/chaos}. Settings: {@code craton.chaos.seed}, {@code .seconds}, {@code
+ * .nodes}, {@code .faults} (comma-separated {@link Fault} names; by default all except EXCHANGE) and {@code .broken}.
+ */
+@Tag("own-cluster")
+class ChaosIT {
+    private static final long SEED = Long.getLong("craton.chaos.seed", System.nanoTime() & 0xffff);
+    private static final Duration TIME =
+            Duration.ofSeconds(Integer.getInteger("craton.chaos.seconds", Boolean.getBoolean("craton.long") ? 60 : 20));
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration GUESSING = Duration.ofSeconds(90);
+    private static final Duration UNTIL_STOPPED = Duration.ofHours(1);
+    /** How long to wait for an application to leave a failed node before the next node is tried. */
+    private static final Duration MOVING = Duration.ofSeconds(15);
+    /** About 400 lines of a history. */
+    private static final int PROGRESS_BYTES = 24_000;
+    /** The number of violations that are printed. The logs contain all of them. */
+    private static final int SHOWN = 5;
+
+    private static final int RUNS_PER_MISTAKE = 5;
+
+    private static final int NODES = Integer.getInteger("craton.chaos.nodes", 3);
+
+    /** Comma-separated {@link BrokenBuild.Mistake} names. If set, the run must detect these bugs. */
+    private static final String BROKEN =
+            System.getProperty("craton.chaos.broken", Boolean.getBoolean("craton.long") ? "all" : "");
+
+    @Test
+    void historiesAreLinearizableUnderFaults() {
+        assumeTrue(System.getProperty("craton.chaos.broken") == null, "only mistakes are to be noticed");
+        assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
+        ChaosCluster cluster = ChaosCluster.start(NODES);
+        try {
+            System.out.printf("seed %d, %d nodes, %d s%n", SEED, NODES, TIME.toSeconds());
+            Findings findings = new ChaosRun(cluster, SEED, TIME, kinds()).run();
+            print(findings);
+            System.out.println(cluster.disks());
+            assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
+            assertThat(findings.observations().size() - findings.unanswered()).isGreaterThan(TIME.toSeconds() * 10);
+            // In a short run, a single outage can take all the time after the key was generated.
+            if (TIME.toSeconds() >= 60) {
+                assertThat(findings.observations())
+                        .as("signatures of the HSS key")
+                        .anyMatch(each -> each.act() == Act.LEAF && each.result() == Result.OK);
+            }
+            if (cluster.clients().receipts().restored() == 0) {
+                receiptsRestoreChanges(cluster, node -> cluster.network().isolate(node));
+            }
+            System.out.println(cluster.clients().receipts());
+            replicasHoldTheSame(cluster);
+            everyKeyMadeIsOnRecord(cluster, findings.observations());
+            wrongPinsAreCountedTogether(cluster);
+        } finally {
+            cluster.keepLogs(ChaosCluster.LOGS);
+            cluster.close();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void sessionObjectsSurviveANodeThatDiesBetweenReplyAndCommit() {
+        assumeTrue(System.getProperty("craton.chaos.seconds") == null, "bin/chaos only causes the faults it is given");
+        assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
+        ChaosCluster cluster = ChaosCluster.start(NODES);
+        try {
+            receiptsRestoreChanges(cluster, node -> Fault.killBeforeCommit(cluster, node));
+            System.out.println(cluster.clients().receipts());
+        } finally {
+            cluster.keepLogs(ChaosCluster.LOGS.resolve("before-commit"));
+            cluster.close();
+        }
+    }
+
+    /**
+     * Makes one node after another fail under an application that changes session objects, until a receipt has restored
+     * a change. Usually the first node is enough.
+     */
+    private static void receiptsRestoreChanges(ChaosCluster cluster, IntConsumer fail) {
+        ChaosClients clients = cluster.clients();
+        List<Integer> nodes = cluster.all();
+        int client = nodes.getLast();
+        Path history = clients.start(
+                "session",
+                Token.SHARED,
+                client,
+                nodes.getFirst(),
+                new ChaosClients.Work(client + 1, SEED, UNTIL_STOPPED));
+        for (int round = 0; round < 2 * nodes.size() && clients.receipts().restored() == 0; round++) {
+            awaitProgress(history);
+            fail.accept(nodes.get(round % nodes.size()));
+            long end = System.nanoTime() + MOVING.toNanos();
+            while (clients.receipts().restored() == 0 && System.nanoTime() < end) {
+                ChaosCluster.sleep(Duration.ofMillis(100));
+            }
+            cluster.network().heal();
+            cluster.awaitServing();
+        }
+        awaitProgress(history);
+        clients.stop();
+        clients.finish(GUESSING);
+        assertThat(ChaosRun.violations(ChaosRun.read(history))).isEmpty();
+        assertThat(clients.receipts().restored()).isPositive();
+    }
+
+    /** Waits until the application has read all keys that it remembers now. */
+    private static void awaitProgress(Path history) {
+        long before = history.toFile().length();
+        await().atMost(GUESSING).until(() -> history.toFile().length() > before + PROGRESS_BYTES);
+    }
+
+    /** A fault run is only meaningful if it detects known bugs. */
+    @Test
+    void detectsInjectedBugs() {
+        assumeTrue(!BROKEN.isEmpty(), "takes minutes: bin/chaos --broken all, or bin/test --long");
+        assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
+        List<Mistake> mistakes = BROKEN.equals("all") ? List.of(Mistake.values()) : named(BROKEN, Mistake.class);
+        assertThat(mistakes).allSatisfy(ChaosIT::isNoticed);
+    }
+
+    /** The faults that expose a bug to clients. */
+    private static List<Fault> shownBy(Mistake mistake) {
+        return switch (mistake) {
+            case NO_MAJORITY -> List.of(Fault.ISOLATE_LEADER, Fault.MUTE_LEADER);
+            case FENCE_OFF -> List.of(Fault.LOSS, Fault.BRIDGE);
+            case LEASE_IGNORED -> List.of(Fault.ISOLATE_LEADER);
+        };
+    }
+
+    /** Whether a fault exposes a bug depends on what the applications do at that moment, so a run may miss it. */
+    private static void isNoticed(Mistake mistake) {
+        assertThat(LongStream.range(SEED, SEED + RUNS_PER_MISTAKE).anyMatch(seed -> isNoticed(mistake, seed)))
+                .as("%s is noticed in one of %d runs from seed %d", mistake, RUNS_PER_MISTAKE, SEED)
+                .isTrue();
+    }
+
+    private static boolean isNoticed(Mistake mistake, long seed) {
+        ChaosCluster cluster = ChaosCluster.start(NODES, mistake);
+        try {
+            System.out.printf("%s: seed %d, %d nodes, %d s%n", mistake, seed, NODES, TIME.toSeconds());
+            Findings findings = new ChaosRun(cluster, seed, TIME, shownBy(mistake)).run();
+            print(findings);
+            assertThat(findings.violations()).isEmpty();
+            replicasHoldTheSame(cluster);
+            return false;
+        } catch (AssertionError noticed) {
+            System.out.printf("%s is noticed: %s%n", mistake, noticed.getMessage());
+            return true;
+        } finally {
+            cluster.keepLogs(ChaosCluster.LOGS.resolve(mistake.name()));
+            cluster.close();
+        }
+    }
+
+    /** The cluster is idle, so all replicas must reach the same index and state. */
+    private static void replicasHoldTheSame(ChaosCluster cluster) {
+        await().atMost(SOON).untilAsserted(() -> {
+            List<List<String>> states = cluster.all().stream()
+                    .map(node -> cluster.report(node).orElseThrow().groups().stream()
+                            .map(group -> group.group() + " " + group.changedIndex() + " " + group.digest())
+                            .toList())
+                    .toList();
+            assertThat(Set.copyOf(states)).hasSize(1);
+            assertThat(states.getFirst()).hasSizeGreaterThan(1).allMatch(state -> !state.contains(" -1 "));
+        });
+    }
+
+    /** Every acknowledged key is in the audit log of the node that replied, despite the faults. */
+    private static void everyKeyMadeIsOnRecord(ChaosCluster cluster, List<Observation> observations) {
+        // The handle of a token object is twice its number.
+        Set<String> made = observations.stream()
+                .filter(each -> each.label().equals("made") && each.result() == Result.OK)
+                .map(each -> String.valueOf(each.value() << 1))
+                .collect(Collectors.toSet());
+        assertThat(made).isNotEmpty();
+        Optional<List<Path>> logs = cluster.auditLogs();
+        if (logs.isEmpty()) {
+            System.out.println("the audit log of a node was lost with its disk, so records are not compared with keys");
+            return;
+        }
+        Set<String> recorded = new HashSet<>();
+        try {
+            for (String operation : List.of("CreateObject", "GenerateKeyPair")) {
+                new Search(null, null, null, operation, "Success", null, null, Search.Names.ANY)
+                        .in(logs.get(), record -> recorded.addAll(record.objects()) || true);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        assertThat(recorded).containsAll(made);
+        System.out.printf("%d keys were made, and each is on record%n", made.size());
+    }
+
+    /**
+     * Tries wrong PINs on all nodes while the leader is killed. Each attempt counts once, and then the PIN is locked.
+     */
+    private static void wrongPinsAreCountedTogether(ChaosCluster cluster) {
+        ChaosClients.Work work = new ChaosClients.Work(cluster.all().getLast(), SEED, GUESSING);
+        List<Path> histories = cluster.all().stream()
+                .map(node -> cluster.clients().start("guess", Token.GUESSED, node - 1, node, work))
+                .toList();
+        ChaosCluster.sleep(Duration.ofSeconds(3));
+        Fault.KILL_LEADER.inject(cluster, new Random(SEED));
+        cluster.clients().finish(GUESSING.plusMinutes(1));
+        List<List<Observation>> seen = histories.stream().map(ChaosRun::read).toList();
+        List<Observation> all = seen.stream().flatMap(List::stream).toList();
+        System.out.printf(
+                "wrong PINs: %d looked at, %d without an answer, then locked%n",
+                all.stream()
+                        .filter(each -> each.act() == Act.TRY && each.result() == Result.OK)
+                        .count(),
+                all.stream().filter(each -> each.result() == Result.UNKNOWN).count());
+        assertThat(Linearizability.holds(all)).as(all.toString()).isTrue();
+        assertThat(seen)
+                .as("the right PIN, afterwards, is not looked at")
+                .allSatisfy(each -> assertThat(each.getLast().act()).isEqualTo(Act.STANDING));
+    }
+
+    private static List<Fault> kinds() {
+        String chosen = System.getProperty("craton.chaos.faults", "");
+        return chosen.isEmpty()
+                ? Stream.of(Fault.values())
+                        .filter(fault -> fault != Fault.EXCHANGE)
+                        .toList()
+                : named(chosen, Fault.class);
+    }
+
+    private static <E extends Enum<E>> List<E> named(String chosen, Class<E> type) {
+        return Stream.of(chosen.split(","))
+                .map(name -> Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_')))
+                .toList();
+    }
+
+    private static void print(Findings findings) {
+        Map<String, Long> calls = findings.observations().stream()
+                .collect(Collectors.groupingBy(each -> each.act().word(), TreeMap::new, Collectors.counting()));
+        System.out.printf(
+                "%d calls %s, %d of them with an error; violations: %d %s%n",
+                findings.observations().size(),
+                calls,
+                findings.unanswered(),
+                findings.violations().size(),
+                findings.violations());
+        findings.violations().stream().limit(SHOWN).forEach(label -> {
+            System.out.println("what was seen of " + label + ", in ms:");
+            findings.of(label).forEach(System.out::println);
+        });
+        System.out.println(
+                "| fault | times | unavailable (longest pause of a client), p50 ms | max ms |\n|---|---|---|---|");
+        findings.pauses().forEach((fault, pauses) -> {
+            List<Long> sorted = pauses.stream().sorted().toList();
+            System.out.printf(
+                    "| %s | %d | %d | %d |%n",
+                    fault.words(), sorted.size(), sorted.get(sorted.size() / 2), sorted.getLast());
+        });
+    }
+}

@@ -1,0 +1,275 @@
+package io.craton.hsm.ops.cluster;
+
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.DESKTOP;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.PHONE;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.button;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.leave;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ViewportSize;
+import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.ops.admin.Traffic;
+import io.craton.hsm.ops.admin.TrafficFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Checks every page of a busy cluster whose lists are full. With {@code -Dcraton.screenshots=DIRECTORY}, it also takes
+ * the pictures in docs/operate/console.
+ */
+@Tag("long")
+@Tag("own-cluster")
+@Timeout(1_200)
+class ConsolePicturesIT {
+    private static final @Nullable String DIRECTORY = System.getProperty("craton.screenshots");
+    private static final Set<Role> ADMINISTRATOR =
+            EnumSet.of(Role.OPERATOR, Role.SECURITY_OFFICER, Role.CRYPTO_OFFICER, Role.CLUSTER_ADMIN, Role.APPROVER);
+    private static final List<String> SERVICES =
+            List.of("billing", "checkout", "code-signing", "mail", "partner-api", "vpn", "web-shop");
+    private static final int LOAD_SECONDS = 900;
+
+    /** The names of pictures that differ from the kind of their page. An empty name means no picture. */
+    private static final Map<String, String> NAMES = Map.ofEntries(
+            Map.entry("/", "dashboard"),
+            Map.entry("/slots", "tokens"),
+            Map.entry("/slots/#", "token"),
+            Map.entry("/slots/#/keys", ""),
+            Map.entry("/slots/#/keys/#", "key"),
+            Map.entry("/slots/#/keys/#?view=certificates", "key-certificates"),
+            Map.entry("/slots/#/keys/#?view=attributes", "key-attributes"),
+            Map.entry("/applications/#", "application"),
+            Map.entry("/alerts", ""),
+            Map.entry("/audit/usage", ""),
+            Map.entry("/audit/usage?slot&handle", "audit-usage"));
+
+    private final List<LoopClient> applications = new ArrayList<>();
+    private final PageChecks checks = new PageChecks(true);
+    private TestCluster cluster;
+    private ConsoleBrowser browser;
+
+    @BeforeEach
+    void start() {
+        cluster = TestCluster.up(3, ConsolePicturesIT::writeHistory);
+        browser = new ConsoleBrowser(cluster);
+    }
+
+    @AfterEach
+    void stop() {
+        applications.forEach(LoopClient::kill);
+        if (browser != null) {
+            browser.close();
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    /** Generates six hours of traffic with one incident, as if the node had been running before. */
+    private static void writeHistory(Path home) throws IOException {
+        Random random = new Random(1);
+        Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+        SortedMap<Instant, Traffic> minutes = new TreeMap<>();
+        for (int ago = 0; ago <= 360; ago++) {
+            boolean incident = ago > 130 && ago < 150;
+            double count = 2_400 + 1_200 * Math.sin(ago / 55.0) + random.nextInt(900);
+            double typical = (incident ? 7.5 : 6) + random.nextDouble();
+            List<Long> buckets = IntStream.range(0, OperationUse.BUCKETS)
+                    .mapToObj(i -> Math.round(count * Math.exp(-Math.pow(i - typical, 2) / 2)))
+                    .toList();
+            minutes.put(
+                    now.minus(ago, ChronoUnit.MINUTES),
+                    new Traffic(60_000, random.nextInt(incident ? 30 : 2), buckets));
+        }
+        TrafficFile.write(home.resolve("n1/data").resolve(TrafficFile.NAME), minutes);
+    }
+
+    @Test
+    void everyPageOfABusyClusterFollowsTheRules() throws IOException {
+        cluster.craton("operator-certificate", "--group", "administrators", "--group", "approvers", "maria");
+        BrowserContext context = browser.operatorNamed("maria", "n1");
+        Page signIn = context.newPage();
+        signIn.navigate(browser.url("n1") + "/sign-in");
+        inspect(signIn, "sign-in");
+        signIn.close();
+
+        Page page = browser.signIn(context, "n1");
+        follow(page, "Nodes");
+        addKeys(page);
+        addApplications(page);
+        addRequests();
+        follow(page, "Dashboard");
+        seen(page.locator("[aria-labelledby=busiest-keys] li").nth(2));
+
+        var _ = checks.crawl(
+                page,
+                ADMINISTRATOR,
+                kind -> pictures(
+                        page,
+                        NAMES.getOrDefault(
+                                kind,
+                                kind.contains("?") ? "" : kind.substring(1).replace('/', '-'))));
+        inspectDialogs(page);
+        operateNodes(page);
+        inspectAFailure(page);
+        assertThat(checks.problems()).isEmpty();
+    }
+
+    private void addKeys(Page page) throws IOException {
+        post(page, "/slots/create", "label", "payments", "soPin", "officer-7731", "userPin", "user-4410");
+        post(page, "/slots/create", "label", "staging", "soPin", "officer-7731", "userPin", "user-4410");
+        send(page, "/slots/2/open", "pin", "a wrong PIN");
+        post(page, "/slots/0/open", "pin", Files.readString(cluster.pinFile()).strip());
+        for (String service : SERVICES) {
+            post(page, "/slots/0/generate", "label", service + "-2026", "type", "ec");
+            post(page, "/slots/0/generate", "label", service + "-archive", "type", "aes");
+            post(page, "/slots/0/generate", "label", service + "-tokens", "type", "ed25519");
+        }
+    }
+
+    private void addApplications(Page page) {
+        for (String service : SERVICES) {
+            for (String stage : List.of("", "-canary", "-test")) {
+                post(
+                        page,
+                        "/applications",
+                        "name",
+                        service + stage,
+                        "kind",
+                        "cn",
+                        "description",
+                        stage.isEmpty() ? "Production" : "");
+                post(
+                        page,
+                        "/applications/" + service + stage + "/grant",
+                        "slot",
+                        stage.equals("-test") ? "2" : "0",
+                        "keys",
+                        "label",
+                        "label",
+                        service + "-*",
+                        "allow[]",
+                        "use");
+            }
+        }
+        post(page, "/applications/billing-test/revoke");
+        for (String service : List.of("billing", "checkout", "web-shop")) {
+            cluster.craton("client-certificate", service);
+            Path configuration =
+                    cluster.home().resolve("applications").resolve(service).resolve("client.conf");
+            applications.add(cluster.loop(configuration, "sign", service + "-2026", LOAD_SECONDS));
+        }
+    }
+
+    private void addRequests() {
+        try (BrowserContext context = browser.operator("n1")) {
+            Page page = browser.signIn(context, "n1");
+            page.navigate(browser.url("n1") + "/slots/0");
+            for (String operation : List.of("token.destroy", "application.revoke")) {
+                post(page, "/operators/approval-rules", "operation", operation, "approvers", "1");
+            }
+            for (String service : SERVICES) {
+                post(page, "/applications/" + service + "-canary/revoke");
+            }
+            post(
+                    page,
+                    "/slots/0/blank",
+                    "serial",
+                    page.locator("[name=serial]").first().inputValue());
+        }
+    }
+
+    private static void inspectDialogs(Page page) {
+        follow(page, "Keys");
+        button(page, "Generate key").click();
+        pictures(page, "key-generate");
+        page.keyboard().press("Escape");
+        follow(page, "billing-2026");
+        button(page, "Destroy").click();
+        pictures(page, "key-destroy");
+        page.keyboard().press("Escape");
+        follow(page, "Applications");
+        follow(page, "billing");
+        button(page, "Grant access").click();
+        pictures(page, "application-grant");
+        page.keyboard().press("Escape");
+    }
+
+    private static void operateNodes(Page page) {
+        follow(page, "Backups");
+        button(page, "Create a backup").click();
+        assertThat(submit(page)).startsWith("Backup written to ");
+        follow(page, "Nodes");
+        button(page, "Actions for node n2").click();
+        button(page, "Drain").click();
+        submit(page);
+        button(page, "Actions for node n2").click();
+        leave(page, button(page, "Stop draining"));
+    }
+
+    private void inspectAFailure(Page page) {
+        follow(page, "Dashboard");
+        cluster.craton("kill", "n3");
+        seen(page.locator(".alerts").getByText("n3"));
+        checks.checkAppearance(page, "dashboard with alerts");
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        pictures(page, "dashboard-dark");
+        follow(page, "Alerts");
+        inspect(page, "alerts");
+    }
+
+    private void inspect(Page page, String name) {
+        checks.checkAppearance(page, name);
+        pictures(page, name);
+    }
+
+    private static void post(Page page, String path, String... namesAndValues) {
+        assertThat(send(page, path, namesAndValues)).as(path).contains("\"next\"");
+    }
+
+    /** Sends a form as the console's script does, which is much faster than filling it in. */
+    private static String send(Page page, String path, String... namesAndValues) {
+        return String.valueOf(page.evaluate("""
+                async ([path, fields]) => {
+                  const body = new URLSearchParams({'form-token': document.querySelector('[name=form-token]').value});
+                  for (let i = 0; i < fields.length; i += 2) body.append(fields[i], fields[i + 1]);
+                  return (await fetch(path, {method: 'POST', headers: {'X-Console-Form': '1'}, body})).text();
+                }""", List.of(path, List.of(namesAndValues))));
+    }
+
+    private static void pictures(Page page, String name) {
+        if (DIRECTORY == null || name.isEmpty()) {
+            return;
+        }
+        for (ViewportSize size : List.of(PHONE, DESKTOP)) {
+            page.setViewportSize(size.width, size.height);
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setFullPage(page.locator("dialog[open]").count() == 0)
+                    .setPath(Path.of(DIRECTORY, name + "-" + size.width + ".png")));
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package io.craton.hsm.ops.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.mechanism.MechanismPolicy;
+import io.craton.hsm.formats.log.Search;
+import io.craton.hsm.gateway.wire.Ckm;
+import io.craton.hsm.gateway.wire.Ckr;
+import io.craton.hsm.ops.NativeProgram;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Enables and inspects approved mode as described in docs/fips/approved-mode.md, using a copy of the installation. */
+@Timeout(500)
+@Tag("own-cluster")
+class ApprovedModeIT {
+    private static final String SHA256_OF_ABC = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+    private static final String REFUSED = Long.toHexString(Ckr.MECHANISM_INVALID);
+
+    @TempDir
+    Path directory;
+
+    private Path program;
+    private Commands commands;
+    private Path configuration;
+
+    @BeforeEach
+    void installACopy() throws IOException, InterruptedException {
+        program = directory.resolve("program");
+        for (String part : List.of(
+                "bin",
+                "ops/cli/target/lib",
+                "ops/cli/target/classpath",
+                "ops/setup/target/lib",
+                "ops/setup/target/classpath",
+                "ops/packaging/jvm",
+                "ops/node/target/lib",
+                "ops/node/target/classpath",
+                "crypto-backend/module/target/backends",
+                "pkcs11-gateway/client/target/native/libcraton_hsm.so",
+                "pkcs11-gateway/client/target/native/craton-token")) {
+            copy(Repository.resolve(part), program.resolve(part));
+        }
+        for (String target : List.of("ops/cli/target", "ops/setup/target", "ops/node/target")) {
+            try (Stream<Path> built = Files.list(Repository.resolve(target))) {
+                for (Path jar : built.filter(file -> file.toString().matches(".*\\.(jar|aot)"))
+                        .toList()) {
+                    copy(jar, program.resolve(target).resolve(jar.getFileName()));
+                }
+            }
+        }
+        commands = new Commands(directory.resolve("c"), program);
+        configuration = commands.home().resolve("n1/node.conf");
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(file -> !file.toString().endsWith(".hmac"))
+                    .toList()) {
+                Path target = to.resolve(from.relativize(file).toString());
+                Files.createDirectories(target.getParent());
+                // The start-up cache is valid only for these file timestamps.
+                Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    @AfterEach
+    void leaveNothingRunning() throws IOException, InterruptedException {
+        commands.craton("down").succeeds();
+    }
+
+    @Test
+    void showsWhatIsApprovedAndStartsWithKnownFilesOnly() throws IOException, InterruptedException {
+        commands.craton("up", "--nodes", "1").succeeds();
+        commands.pkcs11Tool("--keypairgen", "--key-type", "EC:prime256v1", "--label", "before", "--id", "01")
+                .succeeds();
+        // Keys are marked only once every node is known to be able to read the mark.
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> Files.exists(commands.home().resolve("n1/data/cluster-level")));
+        commands.craton("down").succeeds();
+        Files.writeString(configuration, "crypto { profile = fips }\n", StandardOpenOption.APPEND);
+        assertThat(node().fails(1).err()).contains(" has no .hmac file");
+
+        commands.run(List.of(program.resolve("bin/craton-integrity").toString()))
+                .succeeds();
+        commands.craton("up").succeeds();
+        looksAtTheToken();
+        signaturesAreOnRecordAsApproved();
+        commands.craton("down").succeeds();
+
+        refusesASourceOfRandomBytesThatIsStuck();
+        refusesAWrongKnownAnswer();
+        refusesFilesThatHaveChanged();
+    }
+
+    private Commands.Result node() throws IOException, InterruptedException {
+        return commands.craton("node", "--config", configuration.toString());
+    }
+
+    private void refusesASourceOfRandomBytesThatIsStuck() throws IOException, InterruptedException {
+        Path stuck = NativeProgram.compile("stuck_entropy", directory, "-shared", "-fPIC");
+        assertThat(commands.run(List.of(
+                                "env",
+                                "LD_PRELOAD=" + stuck,
+                                program.resolve("bin/craton").toString(),
+                                "node",
+                                "--config",
+                                configuration.toString()))
+                        .fails(1)
+                        .err())
+                .contains("the entropy source failed its repetition count test");
+    }
+
+    /**
+     * Corrupts a known answer in the program, as a hardware fault would, and then regenerates the file's integrity MAC.
+     */
+    private void refusesAWrongKnownAnswer() throws IOException, InterruptedException {
+        Path jar;
+        try (Stream<Path> libraries = Files.list(program.resolve("ops/node/target/lib"))) {
+            jar = libraries
+                    .filter(file -> file.getFileName().toString().matches("crypto-backend-.*\\.jar"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        byte[] whole = Files.readAllBytes(jar);
+        try (FileSystem classes = FileSystems.newFileSystem(jar)) {
+            Path answers = classes.getPath("io/craton/hsm/crypto/selftest/KnownAnswers.class");
+            String code = Files.readString(answers, StandardCharsets.ISO_8859_1);
+            assertThat(code).contains(SHA256_OF_ABC);
+            Files.writeString(
+                    answers,
+                    code.replace(SHA256_OF_ABC, "00" + SHA256_OF_ABC.substring(2)),
+                    StandardCharsets.ISO_8859_1);
+        }
+        vouchFor(jar);
+        assertThat(node().fails(1).err()).contains("self-test failed: SHA256 (FIPS 180-4)");
+        Files.write(jar, whole);
+        vouchFor(jar);
+    }
+
+    private void vouchFor(Path file) throws IOException, InterruptedException {
+        commands.run(List.of(program.resolve("bin/craton-integrity").toString(), file.toString()))
+                .succeeds();
+    }
+
+    private void refusesFilesThatHaveChanged() throws IOException, InterruptedException {
+        Path provider = program.resolve("crypto-backend/module/target/backends/bcfips/provider.jar");
+        Files.write(provider, new byte[1], StandardOpenOption.APPEND);
+        assertThat(node().fails(1).err()).contains(provider + " does not match its .hmac file");
+
+        Path library = program.resolve("pkcs11-gateway/client/target/native/libcraton_hsm.so");
+        Files.write(library, new byte[1], StandardOpenOption.APPEND);
+        assertThat(commands.run(List.of("pkcs11-tool", "--module", library.toString(), "--list-slots"))
+                        .fails(1)
+                        .err())
+                .contains(library + " does not match its .hmac file", "CKR_GENERAL_ERROR");
+    }
+
+    private void looksAtTheToken() throws IOException, InterruptedException {
+        Path checks = NativeProgram.compile("p11_approved", directory);
+        List<String> said = commands.run(List.of(
+                        checks.toString(),
+                        Commands.module().toString(),
+                        commands.home().resolve("user.pin").toString(),
+                        "before"))
+                .succeeds()
+                .out()
+                .lines()
+                .toList();
+        assertThat(said)
+                .filteredOn(line -> line.startsWith("mechanism "))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                MechanismPolicy.APPROVED.served().stream()
+                                        .map(served ->
+                                                Ckm.numberOf(served.mechanism().name())),
+                                // An older number of CKM_AES_KEY_WRAP_KWP.
+                                Stream.of(Ckm.AES_KEY_WRAP_PAD))
+                        .map(number -> "mechanism " + Long.toHexString(number))
+                        .toList());
+        assertThat(said)
+                .filteredOn(line -> !line.startsWith("mechanism "))
+                .containsExactly(
+                        "validation none (pre-validation) 1",
+                        "C_GenerateKeyPair 0 1",
+                        "key new 1 1",
+                        "C_Sign 0 1",
+                        "C_Verify 0 1",
+                        "blocked CKM_RSA_PKCS " + REFUSED,
+                        // The application supplies the IV.
+                        "C_Encrypt 0 0",
+                        "blocked CKM_AES_ECB " + REFUSED,
+                        "key before 0 0",
+                        // The key was created in standard mode.
+                        "C_Sign " + Long.toHexString(Ckr.KEY_FUNCTION_NOT_PERMITTED) + " 0");
+    }
+
+    /** The refused signature is not recorded as approved. */
+    private void signaturesAreOnRecordAsApproved() {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(found("Sign"))
+                        .extracting(entry -> entry.path("result").asText() + " "
+                                + entry.at("/operation/Sign/fips_approved").booleanValue())
+                        .containsExactlyInAnyOrder("Success true", "KEY_FUNCTION_NOT_PERMITTED false"));
+    }
+
+    private List<JsonNode> found(String operation) throws IOException {
+        List<JsonNode> found = new ArrayList<>();
+        try (Stream<Path> logs = Files.list(commands.home().resolve("n1/data/audit"))) {
+            new Search(null, null, null, operation, null, null, null, Search.Names.ANY)
+                    .in(logs.toList(), record -> found.add(record.fields()));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,50 @@
+package io.craton.hsm.gateway;
+
+import io.craton.hsm.auth.application.Admission;
+import io.craton.hsm.auth.application.AllowList;
+import io.craton.hsm.auth.application.ClientIdentity;
+import io.craton.hsm.auth.application.Quota;
+
+/** The admission of one connection, which follows the changes of the {@link AllowList}. Not thread-safe. */
+final class AdmittedClient {
+    private final ClientIdentity identity;
+    private final Quota quota;
+    private AllowList list;
+    private Admission admission;
+
+    /** @param list the list that has decided {@code admission} */
+    AdmittedClient(ClientIdentity identity, Quota quota, AllowList list, Admission admission) {
+        this.identity = identity;
+        this.quota = quota;
+        this.list = list;
+        this.admission = admission;
+    }
+
+    ClientIdentity identity() {
+        return identity;
+    }
+
+    Quota quota() {
+        return quota;
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    /** Whether {@code current} admits the client as the same application. Cheap unless the list has changed. */
+    boolean isStillAdmitted(AllowList current) {
+        if (current == list) {
+            return true;
+        }
+        if (!(current.admit(identity) instanceof Admission next && next.continues(admission.peer()))) {
+            return false;
+        }
+        list = current;
+        if (!next.equals(admission)) {
+            admission = next;
+            quota.limitTo(next.limits());
+        }
+        return true;
+    }
+}

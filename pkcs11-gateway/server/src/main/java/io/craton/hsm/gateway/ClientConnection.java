@@ -1,0 +1,108 @@
+package io.craton.hsm.gateway;
+
+import io.craton.hsm.auth.application.ClientIdentity;
+import io.craton.hsm.auth.application.CommonName;
+import io.craton.hsm.auth.application.LocalUser;
+import io.craton.hsm.core.tls.EnrolledClients;
+import java.io.IOException;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A connected client that has not been identified yet. */
+sealed interface ClientConnection {
+    /** The blocking channel to the client. */
+    ByteChannel channel();
+
+    /** Identifies the client. Call after its first frame has arrived. */
+    ClientIdentity identity() throws IOException;
+
+    /** Whether the client's process may still be running after its connections have closed. */
+    boolean mayRun(long process);
+
+    /** How to poll for the client's next request, if it can come soon enough. */
+    Optional<Spin> spin();
+
+    /** The client's location, for the log. */
+    String origin();
+
+    /** The client's identity and location, for the log. */
+    String description() throws IOException;
+
+    /**
+     * A process on the node's machine, over the Unix socket.
+     *
+     * @param isOwnUser whether a process of a user could open the socket with mode 0660
+     */
+    record Local(SocketChannel channel, Predicate<LocalUser> isOwnUser) implements ClientConnection {
+        @Override
+        public ClientIdentity identity() throws IOException {
+            LocalUser user = LocalUser.of(channel);
+            return new ClientIdentity.Local(user, isOwnUser.test(user));
+        }
+
+        @Override
+        public boolean mayRun(long process) {
+            return LocalProcess.isRunning(process);
+        }
+
+        @Override
+        public Optional<Spin> spin() {
+            return Runtime.getRuntime().availableProcessors() > 1
+                    ? Optional.of(new Spin(Channels.newInputStream(channel), System::nanoTime))
+                    : Optional.empty();
+        }
+
+        @Override
+        public String origin() {
+            return "a process on this machine";
+        }
+
+        @Override
+        public String description() throws IOException {
+            LocalUser user = LocalUser.of(channel);
+            return "a process of user " + user.name() + " and group " + user.group();
+        }
+    }
+
+    /** A remote application, authenticated by its TLS certificate. */
+    record Remote(TlsChannel channel) implements ClientConnection {
+        @Override
+        public ClientIdentity identity() throws IOException {
+            X509Certificate certificate = channel.peerCertificate();
+            Optional<String> enrolled = EnrolledClients.applicationFingerprint(certificate);
+            if (enrolled.isPresent()) {
+                return new ClientIdentity.Enrolled(enrolled.get(), channel.address());
+            }
+            return new ClientIdentity.Remote(
+                    certificate.getSubjectX500Principal().getName(),
+                    CommonName.of(certificate),
+                    IssuedSlots.of(certificate),
+                    channel.address());
+        }
+
+        /** Proxies and firewalls close the connections of processes that are still running. */
+        @Override
+        public boolean mayRun(long process) {
+            return true;
+        }
+
+        @Override
+        public Optional<Spin> spin() {
+            return Optional.empty();
+        }
+
+        @Override
+        public String origin() {
+            return channel.address();
+        }
+
+        @Override
+        public String description() throws IOException {
+            return "the application " + CommonName.of(channel.peerCertificate()) + " at " + channel.address();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.craton.hsm.raft.election;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * Records how late the heartbeats from the leaders of this node's groups arrive. A gap counts only if it ends in the
+ * same term; other gaps were failures.
+ */
+public final class LeaderHeartbeats implements ServerInterceptor {
+    private record Heartbeat(long term, long atNanos) {}
+
+    private final DelayEstimator delays;
+    private final long heartbeatNanos;
+    private final Map<RaftGroupId, Heartbeat> latest = new ConcurrentHashMap<>();
+
+    /** @param heartbeatNanos heartbeat interval of an idle leader */
+    LeaderHeartbeats(DelayEstimator delays, long heartbeatNanos) {
+        this.delays = delays;
+        this.heartbeatNanos = heartbeatNanos;
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+            @Override
+            public void onMessage(Q message) {
+                if (message instanceof AppendEntriesRequestProto append) {
+                    onHeartbeat(
+                            ProtoUtils.toRaftGroupId(append.getServerRequest().getRaftGroupId()),
+                            append.getLeaderTerm(),
+                            System.nanoTime());
+                }
+                super.onMessage(message);
+            }
+        };
+    }
+
+    void onHeartbeat(RaftGroupId group, long term, long nowNanos) {
+        Heartbeat before = latest.put(group, new Heartbeat(term, nowNanos));
+        if (before != null && before.term() == term) {
+            delays.recordDelay(nowNanos - before.atNanos() - heartbeatNanos, nowNanos);
+        }
+    }
+}

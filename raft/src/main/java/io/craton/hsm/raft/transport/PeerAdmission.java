@@ -1,0 +1,77 @@
+package io.craton.hsm.raft.transport;
+
+import io.craton.hsm.core.tls.OpenConnections;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import org.apache.ratis.thirdparty.io.grpc.Attributes;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
+
+/**
+ * Reports the connections of the Raft port to {@link OpenConnections}. It wraps the TLS negotiation, which is the only
+ * place where gRPC shows a connection before its handshake. Thread-safe.
+ */
+public final class PeerAdmission extends ServerTransportFilter implements ProtocolNegotiator {
+    private final OpenConnections open = OpenConnections.ofMembers();
+    private final ProtocolNegotiator tls;
+
+    private PeerAdmission(SslContext tls) {
+        this.tls = InternalProtocolNegotiators.serverTls(tls);
+    }
+
+    /** @param tls requires a client certificate */
+    public static NettyServerBuilder secure(NettyServerBuilder builder, SslContext tls) {
+        PeerAdmission admission = new PeerAdmission(tls);
+        return builder.protocolNegotiator(admission).addTransportFilter(admission);
+    }
+
+    @Override
+    public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+        return new ChannelHandlerAdapter() {
+            @Override
+            public void handlerAdded(ChannelHandlerContext context) {
+                opened(context.channel());
+                context.pipeline().replace(this, null, tls.newHandler(grpc));
+            }
+        };
+    }
+
+    private void opened(Channel connection) {
+        // The address is missing if the connection is already closed.
+        if (connection.remoteAddress() instanceof InetSocketAddress peer) {
+            open.opened(peer, peer.getAddress(), () -> {
+                var _ = connection.close();
+            });
+            var _ = connection.closeFuture().addListener(_ -> open.closed(peer));
+        }
+    }
+
+    @Override
+    public Attributes transportReady(Attributes connection) {
+        SocketAddress peer = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        if (peer != null) {
+            var _ = open.identified(peer);
+        }
+        return connection;
+    }
+
+    @Override
+    public AsciiString scheme() {
+        return tls.scheme();
+    }
+
+    @Override
+    public void close() {
+        tls.close();
+    }
+}

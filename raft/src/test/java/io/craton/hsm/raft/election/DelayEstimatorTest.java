@@ -1,0 +1,86 @@
+package io.craton.hsm.raft.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.junit.jupiter.api.Test;
+
+class DelayEstimatorTest {
+    private static final long MILLI = 1_000_000;
+    private static final long HALF_LIFE = DelayEstimator.HALF_LIFE.toNanos();
+    private static final long TICK = DelayEstimator.TICK.toNanos();
+
+    /** {@link System#nanoTime} may be anything. */
+    private long now = Long.MAX_VALUE - HALF_LIFE;
+
+    private final DelayEstimator delays = new DelayEstimator(now);
+
+    @Test
+    void tellNoDelayWhileThisProcessRunsOnTime() {
+        for (int i = 0; i < 100; i++) {
+            pass(TICK);
+            assertThat(delays.delayNanos(now)).isZero();
+        }
+    }
+
+    @Test
+    void tellHowLateThisProcessRanUntilThatIsForgotten() {
+        pass(TICK + 400 * MILLI);
+        assertThat(delays.delayNanos(now)).isEqualTo(400 * MILLI);
+
+        runOnTime(DelayEstimator.HALF_LIFE);
+        assertThat(delays.delayNanos(now)).isEqualTo(200 * MILLI);
+
+        runOnTime(Duration.ofMinutes(1));
+        assertThat(delays.delayNanos(now)).isLessThan(4 * MILLI);
+    }
+
+    @Test
+    void countADelayThatLasts() {
+        now += TICK + 700 * MILLI;
+        assertThat(delays.delayNanos(now)).isEqualTo(700 * MILLI);
+    }
+
+    @Test
+    void keepTheLongestOfSeveralDelays() {
+        delays.recordDelay(300 * MILLI, now);
+        delays.recordDelay(500 * MILLI, now);
+        delays.recordDelay(100 * MILLI, now);
+        assertThat(delays.delayNanos(now)).isEqualTo(500 * MILLI);
+    }
+
+    @Test
+    void countHeartbeatsThatComeLateFromALeaderThatContinues() {
+        LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
+        RaftGroupId group = RaftGroupId.randomId();
+        leaders.onHeartbeat(group, 7, now);
+        leaders.onHeartbeat(group, 7, now + 150 * MILLI);
+        assertThat(delays.delayNanos(now)).isZero();
+
+        leaders.onHeartbeat(group, 7, now + 450 * MILLI);
+        assertThat(delays.delayNanos(now + 450 * MILLI)).isGreaterThanOrEqualTo(150 * MILLI);
+    }
+
+    @Test
+    void doNotCountTheSilenceOfALeaderThatFailed() {
+        LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
+        RaftGroupId group = RaftGroupId.randomId();
+        leaders.onHeartbeat(group, 7, now);
+        leaders.onHeartbeat(RaftGroupId.randomId(), 7, now + 500 * MILLI);
+        leaders.onHeartbeat(group, 8, now + 900 * MILLI);
+        assertThat(delays.delayNanos(now)).isZero();
+    }
+
+    private void runOnTime(Duration time) {
+        for (long i = 0; i < time.toNanos() / TICK; i++) {
+            pass(TICK);
+        }
+        pass(time.toNanos() % TICK);
+    }
+
+    private void pass(long nanos) {
+        now += nanos;
+        delays.tick(now);
+    }
+}

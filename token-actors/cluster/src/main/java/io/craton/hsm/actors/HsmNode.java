@@ -1,0 +1,213 @@
+package io.craton.hsm.actors;
+
+import io.craton.hsm.actors.access.ApplicationTraffic;
+import io.craton.hsm.actors.access.GuardedHsm;
+import io.craton.hsm.actors.admin.ClusterAdmin;
+import io.craton.hsm.actors.admin.NodeFacts;
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
+import io.craton.hsm.actors.edge.Edge;
+import io.craton.hsm.actors.edge.ResealingService;
+import io.craton.hsm.actors.edge.object.RotationService;
+import io.craton.hsm.actors.memory.NodeMemory;
+import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.actors.message.MinorityPolicy;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.shard.RouterLimits;
+import io.craton.hsm.actors.shard.Shards;
+import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.actors.time.ClusterClock;
+import io.craton.hsm.actors.token.EndedSessions;
+import io.craton.hsm.actors.token.LoginSecretService;
+import io.craton.hsm.actors.token.TokenBehavior;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.actors.token.TokenDirectory;
+import io.craton.hsm.actors.token.TokenEnvironment;
+import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.actors.usage.KeyUseCollector;
+import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Wires up one node's actors: the guardians of the token groups, the edge, and the {@link HsmService}. Thread-safe. */
+public final class HsmNode implements AutoCloseable {
+    private final Consensus consensus;
+    private final Shards<TokenMessage> shards;
+    private final CryptoDispatcher dispatcher;
+    private final EndedSessions endedSessions;
+    private final LoginSecretService loginSecrets;
+    private final Edge edge;
+    private final ClusterClock time;
+    private final GuardedHsm service;
+
+    private HsmNode(
+            Consensus consensus,
+            Shards<TokenMessage> shards,
+            CryptoDispatcher dispatcher,
+            EndedSessions endedSessions,
+            LoginSecretService loginSecrets,
+            Edge edge,
+            ClusterClock time,
+            GuardedHsm service) {
+        this.consensus = consensus;
+        this.shards = shards;
+        this.dispatcher = dispatcher;
+        this.endedSessions = endedSessions;
+        this.loginSecrets = loginSecrets;
+        this.edge = edge;
+        this.time = time;
+        this.service = service;
+    }
+
+    /**
+     * Starts the actors on a running system. The caller still owns the arguments and closes them after the node.
+     *
+     * @param secrets closed with the node
+     * @param slots the same on every node, 1 to {@link SlotId#MAX_SLOTS}
+     * @param pinIterations PBKDF2 iterations for newly set PINs
+     * @param minority what applications may do while this node has no majority
+     * @param clock this node's time of day
+     */
+    public static HsmNode start(
+            NodeSystem system,
+            Consensus consensus,
+            CryptoModule crypto,
+            ClusterKey clusterKey,
+            LoginSecrets secrets,
+            NodeMemory memory,
+            int slots,
+            int cryptoThreads,
+            int pinIterations,
+            MinorityPolicy minority,
+            InstantSource clock) {
+        ClusterClock time = ClusterClock.start(system, consensus, clock);
+        CryptoDispatcher dispatcher = CryptoDispatcher.of(cryptoThreads);
+        BooleanSupplier isOperational =
+                () -> crypto.state().isOperational() && !dispatcher.isClosed() && !system.isEnding();
+        EndedSessions endedSessions = new EndedSessions(consensus);
+        LoginSecretService loginSecrets = new LoginSecretService(system, consensus, clusterKey, secrets);
+        TokenDirectory directory = new TokenDirectory(consensus, slots);
+        TokenEnvironment environment = new TokenEnvironment(
+                consensus,
+                crypto,
+                clusterKey,
+                dispatcher,
+                endedSessions,
+                loginSecrets,
+                memory,
+                directory,
+                system.settings()::names,
+                system.actorsNamed(Edge.ACTOR_NAME),
+                system::keyPolicy,
+                pinIterations,
+                time,
+                isOperational);
+        Shards<TokenMessage> shards = Shards.start(
+                system,
+                consensus,
+                IntStream.rangeClosed(1, consensus.tokenGroups()).boxed().collect(Collectors.toUnmodifiableSet()),
+                TokenMessage.class,
+                new TokenBehavior(environment),
+                RouterLimits.DEFAULT);
+        TokenClient tokens = new TokenClient(consensus, shards.router(), directory);
+        loginSecrets.start(tokens);
+        Edge edge = Edge.start(
+                system,
+                consensus,
+                tokens,
+                crypto,
+                clusterKey,
+                dispatcher,
+                memory,
+                slots,
+                minority,
+                time,
+                isOperational);
+        return new HsmNode(
+                consensus,
+                shards,
+                dispatcher,
+                endedSessions,
+                loginSecrets,
+                edge,
+                time,
+                new GuardedHsm(edge.service(), system));
+    }
+
+    /** Starts cluster administration on this node. The caller closes it before the node. */
+    public ClusterAdmin startAdmin(NodeSystem system, Consensus consensus, NodeFacts facts, Clock clock) {
+        return ClusterAdmin.start(system, edge.tokens(), edge.service().slots(), edge.newPins(), facts, clock, time);
+    }
+
+    public ClusterClock time() {
+        return time;
+    }
+
+    /** Reads and writes whole tokens, for their backups. */
+    public WholeTokens wholeTokens() {
+        return new WholeTokens(edge.tokens(), consensus, loginSecrets);
+    }
+
+    /** Erases the login secrets that no token needs, without waiting for the next interval. Blocks. */
+    public void eraseLoginSecrets() {
+        loginSecrets.eraseUnneeded(edge.tokens());
+    }
+
+    public HsmService service() {
+        return service;
+    }
+
+    /** The calls and rejections of each application on this node. */
+    public ApplicationTraffic traffic() {
+        return service.traffic();
+    }
+
+    /** The service that reseals tokens and sessions after the cluster key changes. */
+    public ResealingService sealing() {
+        return edge.sealing();
+    }
+
+    /** Usage statistics of this node's sessions, by mechanism and operation. */
+    public List<OperationUse> operations() {
+        return edge.operations();
+    }
+
+    public RotationService rotation() {
+        return edge.rotation();
+    }
+
+    /** The counts of key uses on this node. */
+    public KeyUseCollector keyUses() {
+        return edge.keyUses();
+    }
+
+    /** The cryptographic work that is running or waiting on this node. */
+    public CryptoDispatcher.Load load() {
+        return dispatcher.load();
+    }
+
+    /** Whether every token answers this node within {@code timeout}. Blocks. */
+    public boolean tokensAnswer(Duration timeout) {
+        return edge.tokensAnswer(timeout);
+    }
+
+    /** Stops serving: pending requests fail, keys are wiped. The actors end with the system. */
+    @Override
+    public void close() {
+        time.close();
+        edge.close();
+        shards.close();
+        endedSessions.close();
+        loginSecrets.close();
+        dispatcher.close();
+    }
+}

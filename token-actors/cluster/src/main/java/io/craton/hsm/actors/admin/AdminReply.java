@@ -1,0 +1,15 @@
+package io.craton.hsm.actors.admin;
+
+import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.core.fault.Fault;
+
+/** A reply from an admin actor. */
+public sealed interface AdminReply extends ClusterMessage {
+    record Described(NodeDescription description) implements AdminReply {}
+
+    record Done() implements AdminReply {}
+
+    record Members(MembersAnswer answer) implements AdminReply {}
+
+    record Refused(Fault fault) implements AdminReply {}
+}

@@ -1,0 +1,159 @@
+package io.craton.hsm.actors.admin;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.seal.NewPinSealer;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.actors.view.ObjectQuery;
+import io.craton.hsm.actors.view.ObjectSummary;
+import io.craton.hsm.actors.view.Page;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.actors.view.TokenSlots;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Sends operators' queries and changes to the tokens' leaders. Thread-safe. */
+final class TokenAdminService implements TokenManager {
+    private final TokenClient tokens;
+    private final int slots;
+    private final NewPinSealer newPins;
+
+    TokenAdminService(TokenClient tokens, int slots, NewPinSealer newPins) {
+        this.newPins = newPins;
+        this.tokens = tokens;
+        this.slots = slots;
+    }
+
+    TokenSlots slots(long deadlineNanos) {
+        return tokens.slots(deadlineNanos);
+    }
+
+    Outcome<TokenDescription> describe(SlotId slot, long deadlineNanos) {
+        return ask(slot, deadlineNanos, TokenMessage.DescribeToken::new, TokenReply.Described.class)
+                .map(reply -> withMinimum(reply.token()));
+    }
+
+    private TokenDescription withMinimum(TokenDescription it) {
+        return new TokenDescription(
+                newPins.withMinimum(it.view()),
+                it.objects(),
+                it.privateObjects(),
+                it.applications(),
+                it.logins(),
+                it.userPinFailures(),
+                it.soPinFailures());
+    }
+
+    @Override
+    public Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos) {
+        return ask(slot, deadlineNanos, TokenMessage.InspectToken::new, TokenReply.Inspected.class)
+                .map(TokenReply.Inspected::token)
+                .map(it -> new TokenDetails(
+                        withMinimum(it.description()), it.keys(), it.userPin(), it.soPin(), it.limits()));
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> create(SlotId slot, NewToken token, RequestId by, long deadlineNanos) {
+        Cause cause = new Cause(by, by.sequence());
+        return newPins.seal(slot, token.soPin())
+                .flatMap(soPin -> newPins.seal(slot, token.userPin())
+                        .flatMap(userPin -> ask(
+                                slot,
+                                deadlineNanos,
+                                replyTo -> new TokenMessage.CreateToken(
+                                        cause,
+                                        token.replaces(),
+                                        token.label(),
+                                        token.minPinBytes(),
+                                        soPin,
+                                        userPin,
+                                        replyTo),
+                                TokenReply.Answer.class)))
+                .map(_ -> Outcome.Unit.UNIT);
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> configure(SlotId slot, TokenCommand.ConfigureToken settings, long deadlineNanos) {
+        return change(slot, deadlineNanos, settings);
+    }
+
+    Outcome<TokenReply.Applications> applications(
+            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
+        return ask(slot, deadlineNanos, message, TokenReply.Applications.class);
+    }
+
+    Outcome<TokenReply.Sessions> sessions(
+            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
+        return ask(slot, deadlineNanos, message, TokenReply.Sessions.class);
+    }
+
+    Outcome<Outcome.Unit> change(SlotId slot, long deadlineNanos, TokenCommand command) {
+        return ask(slot, deadlineNanos, replyTo -> new TokenMessage.Change(command, replyTo), TokenReply.Answer.class)
+                .map(_ -> Outcome.Unit.UNIT);
+    }
+
+    /** A token scans a limited number of objects per reply, so this repeats until the page is full or the list ends. */
+    Outcome<Page<ObjectSummary>> objects(
+            ApplicationId application, SessionHandle session, ObjectQuery query, long deadlineNanos) {
+        if (!session.isWellFormed() || session.slot().value() >= slots) {
+            return Outcome.refused(Fault.SESSION_HANDLE_INVALID);
+        }
+        List<ObjectSummary> found = new ArrayList<>();
+        ObjectHandle after = query.after();
+        while (true) {
+            ObjectHandle from = after;
+            int missing = query.limit() - found.size();
+            Outcome<TokenReply.Objects> answer = ask(
+                    session.slot(),
+                    deadlineNanos,
+                    replyTo -> new TokenMessage.ListObjects(
+                            application, session, query.wanted(), query.labelPart(), from, missing, replyTo),
+                    TokenReply.Objects.class);
+            switch (answer) {
+                case Outcome.Refused<TokenReply.Objects>(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case Outcome.Done<TokenReply.Objects>(
+                        TokenReply.Objects(List<ObjectSummary> objects, ObjectHandle reached, boolean isLast)) -> {
+                    found.addAll(objects);
+                    if (isLast || found.size() >= query.limit()) {
+                        return Outcome.done(new Page<>(found, isLast));
+                    }
+                    after = reached;
+                }
+            }
+        }
+    }
+
+    <R extends TokenReply> Outcome<R> ask(
+            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
+        return inSlot(slot, () -> {
+            TokenReply reply = tokens.ask(slot, deadlineNanos, message);
+            if (reply instanceof TokenReply.Refusal(Fault fault)) {
+                return Outcome.refused(fault);
+            }
+            if (expected.isInstance(reply)) {
+                return Outcome.done(expected.cast(reply));
+            }
+            throw new IllegalStateException(
+                    "unexpected reply: " + reply.getClass().getSimpleName());
+        });
+    }
+
+    private <R> Outcome<R> inSlot(SlotId slot, Supplier<Outcome<R>> next) {
+        return slot.value() < slots ? next.get() : Outcome.refused(Fault.SLOT_ID_INVALID);
+    }
+}

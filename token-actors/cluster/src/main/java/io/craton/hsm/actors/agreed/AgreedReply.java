@@ -1,0 +1,25 @@
+package io.craton.hsm.actors.agreed;
+
+import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.core.Octets;
+
+/** A reply from an {@link AgreedKeeper}. */
+public sealed interface AgreedReply extends ClusterMessage {
+    /** The largest state that fits in one message between nodes. */
+    int MAX_STATE_BYTES = 900 * 1024;
+
+    /** The current state. Also the reply to an append with an outdated version. */
+    record Current(long version, Octets state) implements AgreedReply {}
+
+    /** The version in {@link AgreedMessage.ReadIfChanged} is current. */
+    record Unchanged() implements AgreedReply {}
+
+    /** The events are committed; the state has this version now. */
+    record Appended(long version) implements AgreedReply {}
+
+    /** The state has grown beyond {@link #MAX_STATE_BYTES}. */
+    record TooLarge() implements AgreedReply {}
+
+    /** The journal rejected the events, for example because it cannot serialize them. None of them is stored. */
+    record Rejected() implements AgreedReply {}
+}

@@ -1,0 +1,345 @@
+package io.craton.hsm.actors.edge;
+
+import io.craton.hsm.actors.edge.object.KeyEncapsulation;
+import io.craton.hsm.actors.edge.object.KeyPairFactory;
+import io.craton.hsm.actors.edge.object.KeyTransport;
+import io.craton.hsm.actors.edge.object.ObjectFactory;
+import io.craton.hsm.actors.edge.object.ObjectFinder;
+import io.craton.hsm.actors.edge.object.ObjectService;
+import io.craton.hsm.actors.edge.object.TlsKeyDerivation;
+import io.craton.hsm.actors.edge.operation.DataPlane;
+import io.craton.hsm.actors.edge.operation.KeyLoans;
+import io.craton.hsm.actors.edge.session.SessionParking;
+import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.actors.edge.session.SessionService;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.ApplicationTicket;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.ServedMechanism;
+import io.craton.hsm.core.mechanism.ServiceIndicator;
+import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.secret.SecretStore;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.engine.PartialOperation;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.Purpose;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** This node's {@link HsmService}. Delegates each request to the part that handles it. */
+final class EdgeService implements HsmService {
+    private final CryptoModule crypto;
+    private final ClusterKey clusterKey;
+    private final SessionRegistry registry;
+    private final SessionService sessions;
+    private final SessionParking parking;
+    private final ObjectService objects;
+    private final ObjectFinder finder;
+    private final ObjectFactory factory;
+    private final KeyPairFactory pairs;
+    private final DataPlane data;
+    private final KeyTransport transport;
+    private final TlsKeyDerivation tls;
+    private final KeyEncapsulation encapsulation;
+    private final KeyLoans loans;
+    private final MemoryBudget requests;
+    private final int slots;
+    private final BooleanSupplier isOperational;
+
+    EdgeService(
+            CryptoModule crypto,
+            ClusterKey clusterKey,
+            SessionRegistry registry,
+            SessionService sessions,
+            SessionParking parking,
+            ObjectService objects,
+            ObjectFinder finder,
+            ObjectFactory factory,
+            KeyPairFactory pairs,
+            DataPlane data,
+            KeyTransport transport,
+            TlsKeyDerivation tls,
+            KeyEncapsulation encapsulation,
+            KeyLoans loans,
+            MemoryBudget requests,
+            int slots,
+            BooleanSupplier isOperational) {
+        this.crypto = crypto;
+        this.clusterKey = clusterKey;
+        this.registry = registry;
+        this.sessions = sessions;
+        this.parking = parking;
+        this.objects = objects;
+        this.finder = finder;
+        this.factory = factory;
+        this.pairs = pairs;
+        this.data = data;
+        this.transport = transport;
+        this.tls = tls;
+        this.encapsulation = encapsulation;
+        this.loans = loans;
+        this.requests = requests;
+        this.slots = slots;
+        this.isOperational = isOperational;
+    }
+
+    @Override
+    public boolean isOperational() {
+        return isOperational.getAsBoolean();
+    }
+
+    @Override
+    public SecretStore secrets() {
+        return crypto.secrets();
+    }
+
+    @Override
+    public MemoryBudget requestMemory() {
+        return requests;
+    }
+
+    @Override
+    public List<ServedMechanism> mechanisms() {
+        return crypto.mechanisms();
+    }
+
+    @Override
+    public ServiceIndicator indicator(Mechanism mechanism, Operation operation) {
+        return crypto.indicator(mechanism, operation);
+    }
+
+    @Override
+    public int slots() {
+        return slots;
+    }
+
+    @Override
+    public long stamp(SlotId slot) {
+        return registry.isKnownSlot(slot) ? registry.token(slot).stamp() : 0;
+    }
+
+    @Override
+    public int sessions(Set<ApplicationId> applications, Set<RequestId> excluded) {
+        return registry.residencies().count(applications, excluded);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // Java cannot infer R from the case of a switch.
+    public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
+        try (request) {
+            return (Outcome<R>) execute(call, request);
+        }
+    }
+
+    /** Each case must return the result type of its request. Cases are tested in order, so frequent ones come first. */
+    private Outcome<?> execute(Call call, HsmRequest<?> request) {
+        return switch (request) {
+            case HsmRequest.Sign r -> sign(call, r.session(), r.use(), r.data());
+            case HsmRequest.Verify r -> verify(call, r.session(), r.use(), r.data(), r.signature());
+            case HsmRequest.Encrypt r -> encrypt(call, r.session(), r.use(), r.data());
+            case HsmRequest.Decrypt r -> decrypt(call, r.session(), r.use(), r.data());
+            case HsmRequest.SignRecover r -> signRecover(call, r.session(), r.use(), r.data());
+            case HsmRequest.VerifyRecover r -> verifyRecover(call, r.session(), r.use(), r.signature());
+            case HsmRequest.Digest r -> data.digest(call, r.session(), r.mechanism(), r.data());
+            case HsmRequest.GenerateRandom r -> data.random(call, r.session(), r.length());
+
+            case HsmRequest.BeginOperation r ->
+                data.begin(call, r.session(), r.operationNumber(), r.operation(), r.use());
+            case HsmRequest.UpdateOperation r -> data.update(call, r.session(), r.operationNumber(), r.data());
+            case HsmRequest.DigestKey r -> data.digestKey(call, r.session(), r.operationNumber(), r.key());
+            case HsmRequest.FinishOperation r ->
+                data.end(call, r.session(), r.operationNumber(), PartialOperation::finish);
+            case HsmRequest.FinishVerify r ->
+                data.end(call, r.session(), r.operationNumber(), operation -> operation.finishVerify(r.signature()));
+            case HsmRequest.CancelOperation r -> data.cancel(call, r.session(), r.operationNumber());
+
+            case HsmRequest.ListTokens r -> sessions.views(call, r.slots());
+            case HsmRequest.GetToken r -> sessions.view(call, r.slot());
+            case HsmRequest.InitToken r -> sessions.initToken(call, r.slot(), r.soPin(), r.label());
+            case HsmRequest.InitPin r -> sessions.initPin(call, r.session(), r.pin());
+            case HsmRequest.SetPin r -> sessions.setPin(call, r.session(), r.oldPin(), r.newPin());
+
+            case HsmRequest.OpenSession r -> sessions.open(call, r.slot(), r.readWrite());
+            case HsmRequest.CloseSession r -> sessions.close(call, r.session());
+            case HsmRequest.ParkSession r -> Outcome.done(parking.park(call, r.session()));
+            case HsmRequest.ResumeSession r -> Outcome.done(parking.resume(call, r.session()));
+            case HsmRequest.CloseAllSessions r -> sessions.closeAll(call, r.slot());
+            case HsmRequest.GetSession r -> sessions.info(call, r.session());
+            case HsmRequest.Login r -> sessions.login(call, r.session(), r.role(), r.pin());
+            case HsmRequest.LoginForUse r -> loginForUse(call, r);
+            case HsmRequest.Logout r -> logout(call, r.session());
+
+            case HsmRequest.CreateObject r -> factory.create(call, r.session(), r.template());
+            case HsmRequest.CreateObjects r -> factory.createAll(call, r.session(), r.templates());
+            case HsmRequest.CheckObject r -> factory.check(call, r.session(), r.template());
+            case HsmRequest.CopyObject r -> factory.copy(call, r.session(), r.source(), r.changes());
+            case HsmRequest.DestroyObject r -> objects.destroy(call, r.session(), r.object());
+            case HsmRequest.SetAttributes r -> setAttributes(call, r.session(), r.object(), r.changes());
+            case HsmRequest.GetAttributes r -> objects.attributes(call, r.session(), r.object(), r.types());
+            case HsmRequest.GetPublicAttributes r -> objects.facts(call, r.session(), r.object());
+            case HsmRequest.FindObjects r -> finder.find(call, r.session(), r.wanted(), r.after(), r.limit());
+
+            case HsmRequest.PresentReceipts r -> objects.restore(call, r.receipts());
+            case HsmRequest.GenerateKey r -> factory.generateKey(call, r.session(), r.mechanism(), r.template());
+            case HsmRequest.DerivePasswordKey r ->
+                factory.passwordKey(call, r.session(), r.parameters(), r.password(), r.template());
+            case HsmRequest.GenerateKeyPair r ->
+                pairs.generate(call, r.session(), r.mechanism(), r.publicTemplate(), r.privateTemplate());
+            case HsmRequest.WrapKey r -> transport.wrap(call, r.session(), r.use(), r.key());
+            case HsmRequest.UnwrapKey r -> transport.unwrap(call, r.session(), r.use(), r.wrapped(), r.template());
+            case HsmRequest.DeriveKey r -> transport.derive(call, r.session(), r.use(), r.template());
+            case HsmRequest.DeriveTlsKeys r -> tls.derive(call, r.session(), r.use(), r.template());
+            case HsmRequest.EncapsulateKey r -> encapsulation.encapsulate(call, r.session(), r.use(), r.template());
+            case HsmRequest.DecapsulateKey r ->
+                encapsulation.decapsulate(call, r.session(), r.use(), r.ciphertext(), r.template());
+        };
+    }
+
+    private Outcome<Outcome.Unit> loginForUse(Call call, HsmRequest.LoginForUse request) {
+        SessionHandle session = request.session();
+        Outcome<Outcome.Unit> loggedIn = loans.logIn(call, session, request.key(), request.use(), request.pin());
+        // Locking the PIN also ends the login.
+        return loggedIn.equals(Outcome.refused(Fault.PIN_LOCKED))
+                ? objects.loggedOut(call, session.slot()).flatMap(_ -> loggedIn)
+                : loggedIn;
+    }
+
+    private Outcome<Outcome.Unit> logout(Call call, SessionHandle session) {
+        return sessions.logout(call, session).flatMap(_ -> objects.loggedOut(call, session.slot()));
+    }
+
+    private Outcome<Outcome.Unit> setAttributes(
+            Call call, SessionHandle session, ObjectHandle object, Template changes) {
+        return changes.keyMaterial().isEmpty()
+                ? objects.change(call, session, object, changes.attributes())
+                : Outcome.refused(Fault.ATTRIBUTE_READ_ONLY);
+    }
+
+    private Outcome<byte[]> sign(Call call, SessionHandle session, OperationSpec use, Input data) {
+        return this.data.withKey(
+                call,
+                session,
+                Operation.SIGN,
+                use,
+                data,
+                (key, parameters) ->
+                        crypto.sign(key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
+    }
+
+    private Outcome<Outcome.Unit> verify(
+            Call call, SessionHandle session, OperationSpec use, Input data, byte[] signature) {
+        return this.data.withKey(
+                call,
+                session,
+                Operation.VERIFY,
+                use,
+                key -> crypto.verify(
+                        key, use.mechanism(), use.parameters(), data.array(), data.offset(), data.length(), signature));
+    }
+
+    private Outcome<byte[]> signRecover(Call call, SessionHandle session, OperationSpec use, Input data) {
+        return this.data.withKey(
+                call,
+                session,
+                Operation.SIGN_RECOVER,
+                use,
+                data,
+                (key, parameters) -> crypto.signRecoverably(
+                        key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
+    }
+
+    private Outcome<byte[]> verifyRecover(Call call, SessionHandle session, OperationSpec use, Input signature) {
+        return this.data.withKey(
+                call,
+                session,
+                Operation.VERIFY_RECOVER,
+                use,
+                key -> crypto.recover(
+                        key,
+                        use.mechanism(),
+                        use.parameters(),
+                        signature.array(),
+                        signature.offset(),
+                        signature.length()));
+    }
+
+    private Outcome<byte[]> encrypt(Call call, SessionHandle session, OperationSpec use, Input data) {
+        return this.data.withKey(
+                call,
+                session,
+                Operation.ENCRYPT,
+                use,
+                key -> crypto.encrypt(
+                        key, use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
+    }
+
+    private Outcome<byte[]> decrypt(Call call, SessionHandle session, OperationSpec use, Input data) {
+        return this.data.withKey(
+                call,
+                session,
+                Operation.DECRYPT,
+                use,
+                data,
+                (key, parameters) ->
+                        crypto.decrypt(key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
+    }
+
+    @Override
+    public ApplicationTicket admit(Peer peer) {
+        byte[] id = new byte[ApplicationId.BYTES];
+        crypto.random(id);
+        peer.owner().value().copyTo(id, 0);
+        ApplicationId application = new ApplicationId(Octets.wrap(id));
+        registry.residencies().began(application);
+        return new ApplicationTicket(
+                application, Octets.wrap(clusterKey.authenticate(Purpose.RESUME, identity(application, peer))));
+    }
+
+    @Override
+    public boolean isGenuine(ApplicationTicket ticket, Peer peer) {
+        return wasIssuedTo(peer, ticket)
+                || (peer instanceof Peer.LocalUser(int _, long generation, String _)
+                        && wasIssuedTo(new Peer.LocalUser(0, generation), ticket));
+    }
+
+    private boolean wasIssuedTo(Peer peer, ApplicationTicket ticket) {
+        return clusterKey.verify(
+                Purpose.RESUME,
+                identity(ticket.application(), peer),
+                ticket.proof().toByteArray());
+    }
+
+    private static byte[] identity(ApplicationId application, Peer peer) {
+        byte[] who = peer.identity();
+        byte[] identity = new byte[ApplicationId.BYTES + who.length];
+        application.value().copyTo(identity, 0);
+        System.arraycopy(who, 0, identity, ApplicationId.BYTES, who.length);
+        return identity;
+    }
+
+    @Override
+    public void applicationGone(ApplicationId application) {
+        sessions.gone(application);
+    }
+
+    @Override
+    public void applicationEnded(ApplicationId application) {
+        sessions.ended(application);
+    }
+}

@@ -1,0 +1,131 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
+import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
+import io.craton.hsm.actors.edge.session.ObjectResolver;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyPairHandles;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.Pace;
+import io.craton.hsm.core.mechanism.ParameterSet;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyPairAttributes;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.key.GeneratedKeyPair;
+import io.craton.hsm.crypto.key.KeyPairParameters;
+import java.util.List;
+import java.util.Optional;
+
+/** Generates key pairs on this node and stores both keys. Thread-safe. */
+public final class KeyPairFactory {
+    private final ObjectFactory factory;
+    private final ObjectResolver access;
+    private final CryptoModule crypto;
+    private final CryptoDispatcher dispatcher;
+    private final ObjectPlacement placement;
+
+    public KeyPairFactory(
+            ObjectFactory factory,
+            ObjectResolver access,
+            CryptoModule crypto,
+            CryptoDispatcher dispatcher,
+            ObjectPlacement placement) {
+        this.factory = factory;
+        this.access = access;
+        this.crypto = crypto;
+        this.dispatcher = dispatcher;
+        this.placement = placement;
+    }
+
+    public Outcome<KeyPairHandles> generate(
+            Call call, SessionHandle session, Mechanism mechanism, Template publicTemplate, Template privateTemplate) {
+        return ObjectRules.generatedKeyPair(mechanism, publicTemplate, privateTemplate)
+                .map(pair -> new KeyPairAttributes(
+                        factory.marked(pair.publicKey(), mechanism, Operation.GENERATE_KEY_PAIR),
+                        factory.marked(pair.privateKey(), mechanism, Operation.GENERATE_KEY_PAIR),
+                        pair.wanted()))
+                .flatMap(pair -> factory.checked(call, session, pair.publicKey())
+                        .flatMap(_ -> factory.checked(call, session, pair.privateKey()))
+                        .flatMap(_ -> pairOnce(call, session, mechanism, pair)));
+    }
+
+    /**
+     * Generates a pair unless an earlier attempt of the request did. If one key is a token object and the other a
+     * session object, that attempt may have stored only the private key.
+     */
+    private Outcome<KeyPairHandles> pairOnce(
+            Call call, SessionHandle session, Mechanism mechanism, KeyPairAttributes pair) {
+        boolean onToken = pair.privateKey().flag(AttributeType.TOKEN);
+        boolean isTogether = onToken == pair.publicKey().flag(AttributeType.TOKEN);
+        if (!isTogether) {
+            // A crash must not leave the token with the public key of a lost private key.
+            call.receipts().decline();
+        }
+        Pace pace = mechanism.pace(Operation.GENERATE_KEY_PAIR);
+        Outcome<List<ObjectHandle>> before = pace == Pace.QUICK
+                ? Outcome.done(List.of())
+                : placement.madeBefore(call, session, onToken, isTogether ? 2 : 1);
+        return before.flatMap(made -> {
+            if (made.isEmpty()) {
+                return dispatcher
+                        .onCallerThread(call, pace, () -> crypto.generateKeyPair(mechanism, parameters(pair.wanted())))
+                        .flatMap(generated -> placePair(call, session, pair, generated));
+            }
+            return isTogether
+                    ? Outcome.done(new KeyPairHandles(made.getFirst(), made.getLast()))
+                    : placePublicKeyOf(call, session, made.getFirst(), pair.publicKey());
+        });
+    }
+
+    static KeyPairParameters parameters(KeyPairAttributes.Wanted wanted) {
+        return switch (wanted) {
+            case KeyPairAttributes.Wanted.Rsa(int bits, Octets exponent) -> new KeyPairParameters.Rsa(bits, exponent);
+            case KeyPairAttributes.Wanted.Ec(Octets curve) -> new KeyPairParameters.Ec(curve);
+            case KeyPairAttributes.Wanted.Stateful(StatefulScheme scheme) -> new KeyPairParameters.Stateful(scheme);
+            case KeyPairAttributes.Wanted.Octet(ParameterSet set) -> new KeyPairParameters.Octet(set);
+        };
+    }
+
+    /**
+     * Stores both keys in one event if both belong to the token or both to the session, so that the pair is created
+     * atomically.
+     */
+    private Outcome<KeyPairHandles> placePair(
+            Call call, SessionHandle session, KeyPairAttributes pair, GeneratedKeyPair generated) {
+        try (Draft publicKey =
+                        new Draft(ObjectRules.withFacts(pair.publicKey(), generated.publicFacts()), Optional.empty());
+                Draft privateKey = new Draft(
+                        ObjectRules.withFacts(pair.privateKey(), generated.publicFacts()),
+                        Optional.of(generated.privateMaterial()))) {
+            if (publicKey.isOnToken() == privateKey.isOnToken()) {
+                return placement
+                        .place(call, session, List.of(publicKey, privateKey))
+                        .map(handles -> new KeyPairHandles(handles.get(0), handles.get(1)));
+            }
+            return placement
+                    .place(call, session, List.of(privateKey))
+                    .flatMap(made -> placePublicKeyOf(call, session, made.getFirst(), pair.publicKey()));
+        }
+    }
+
+    /**
+     * Stores the public key of an existing private key. That key may come from an earlier attempt, which generated a
+     * different pair.
+     */
+    private Outcome<KeyPairHandles> placePublicKeyOf(
+            Call call, SessionHandle session, ObjectHandle privateKey, Attributes publicKey) {
+        return access.open(call, session, privateKey)
+                .map(resolved -> ObjectRules.publicKeyOf(resolved.object().attributes(), publicKey))
+                .flatMap(complete -> placement.place(call, session, List.of(new Draft(complete, Optional.empty()))))
+                .map(made -> new KeyPairHandles(made.getFirst(), privateKey));
+    }
+}

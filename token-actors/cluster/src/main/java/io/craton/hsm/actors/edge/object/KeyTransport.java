@@ -1,0 +1,300 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.edge.operation.DataPlane;
+import io.craton.hsm.actors.edge.session.ObjectResolver;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectLimits;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.engine.UsableKey;
+import io.craton.hsm.crypto.key.KeyImport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Key wrapping, unwrapping and derivation (PKCS#11 3.2, section 5.18). Thread-safe. */
+public final class KeyTransport {
+    private final ObjectResolver access;
+    private final DataPlane data;
+    private final ObjectFactory factory;
+    private final CryptoModule crypto;
+    private final Supplier<KeyPolicy> keyPolicy;
+
+    public KeyTransport(
+            ObjectResolver access,
+            DataPlane data,
+            ObjectFactory factory,
+            CryptoModule crypto,
+            Supplier<KeyPolicy> keyPolicy) {
+        this.access = access;
+        this.data = data;
+        this.factory = factory;
+        this.crypto = crypto;
+        this.keyPolicy = keyPolicy;
+    }
+
+    public Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectHandle key) {
+        return access.withKey(
+                call,
+                session,
+                key,
+                resolved -> access.states()
+                        .mayLeave(call, session.slot(), resolved.object())
+                        .flatMap(_ -> wrap(call, session, use, resolved)));
+    }
+
+    private Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectResolver.Resolved key) {
+        Attributes leaving = key.object().attributes();
+        return renamed(access.open(call, session, use.key()), KeyTransport::ofWrappingKey)
+                .map(wrappingKey -> wrappingKey.object().attributes())
+                .flatMap(wrappingKey -> call.rules()
+                        .enforce(ObjectRules.checkWrap(leaving, wrappingKey))
+                        .flatMap(_ -> renamed(
+                                data.withKey(
+                                        call,
+                                        session,
+                                        Operation.WRAP,
+                                        use,
+                                        usable -> call.rules()
+                                                .enforce(keyPolicy
+                                                        .get()
+                                                        .checkWrap(leaving, wrappingKey, use.mechanism()))
+                                                .flatMap(_ -> wrap(usable, use, key))),
+                                KeyTransport::ofWrappingKey)));
+    }
+
+    private Outcome<byte[]> wrap(UsableKey wrappingKey, OperationSpec use, ObjectResolver.Resolved key) {
+        try (Secret value = key.object().material().orElseThrow()) {
+            return crypto.wrap(wrappingKey, use.mechanism(), use.parameters(), value);
+        }
+    }
+
+    public Outcome<ObjectHandle> unwrap(
+            Call call, SessionHandle session, OperationSpec use, byte[] wrapped, Template template) {
+        return renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
+                .map(unwrappingKey -> unwrappingKey.object().attributes())
+                .flatMap(unwrappingKey -> ObjectRules.unwrapped(unwrappingKey, template)
+                        .map(attributes ->
+                                factory.marked(attributes, List.of(unwrappingKey), use.mechanism(), Operation.UNWRAP))
+                        .flatMap(attributes -> renamed(
+                                        data.withKey(
+                                                call,
+                                                session,
+                                                Operation.UNWRAP,
+                                                use,
+                                                usable -> call.rules()
+                                                        .enforce(keyPolicy
+                                                                .get()
+                                                                .checkUnwrap(
+                                                                        attributes, unwrappingKey, use.mechanism()))
+                                                        .flatMap(_ -> crypto.unwrap(
+                                                                usable, use.mechanism(), use.parameters(), wrapped))),
+                                        KeyTransport::ofUnwrappingKey)
+                                .flatMap(value -> factory.receive(call, session, attributes, value))));
+    }
+
+    public Outcome<ObjectHandle> derive(Call call, SessionHandle session, OperationSpec use, Template template) {
+        return access.openKey(call, session, use.key())
+                .flatMap(base -> others(call, session, use)
+                        .flatMap(others -> use.mechanism() == Mechanism.HKDF_DATA
+                                ? deriveData(call, session, use, base, others, template)
+                                : deriveKey(call, session, use, base, others, template)));
+    }
+
+    /** The other keys that the parameters name. Each must allow the same derivation. */
+    private Outcome<List<ObjectResolver.Resolved>> others(Call call, SessionHandle session, OperationSpec use) {
+        List<ObjectResolver.Resolved> others = new ArrayList<>();
+        for (ObjectHandle handle : use.parameters().otherKeys()) {
+            Outcome<Outcome.Unit> added = access.openKey(call, session, handle)
+                    .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
+                            .flatMap(_ -> access.states()
+                                    .permits(call, session.slot(), other.object(), Operation.DERIVE, use))
+                            .flatMap(_ -> call.rules()
+                                    .enforce(ObjectRules.checkDeriveInput(
+                                            use.parameters(), other.object().attributes())))
+                            .map(usable -> {
+                                others.add(other);
+                                return usable;
+                            }));
+            if (added instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+                return Outcome.refused(fault);
+            }
+        }
+        return Outcome.done(others);
+    }
+
+    private Outcome<ObjectHandle> deriveKey(
+            Call call,
+            SessionHandle session,
+            OperationSpec use,
+            ObjectResolver.Resolved base,
+            List<ObjectResolver.Resolved> others,
+            Template template) {
+        List<Attributes> sources = sources(base, others);
+        return ObjectRules.derived(use.mechanism(), base.object().attributes(), template)
+                .flatMap(attributes -> call.rules()
+                        .enforce(ObjectRules.checkDerive(use.mechanism(), sources, attributes)
+                                .or(() -> keyPolicy.get().checkDerive(use.mechanism(), sources, attributes)))
+                        .map(_ -> ObjectRules.holding(use.mechanism(), sources, attributes)))
+                .map(attributes -> factory.marked(attributes, sources, use.mechanism(), Operation.DERIVE))
+                .flatMap(attributes ->
+                        announceCopies(call, session, use, sources).map(_ -> attributes))
+                .flatMap(attributes -> derived(call, session, use, others, attributes)
+                        .flatMap(value -> factory.receive(call, session, attributes, value)));
+    }
+
+    /** A key that contains its sources can be a copy of them with other uses. */
+    private Outcome<Outcome.Unit> announceCopies(
+            Call call, SessionHandle session, OperationSpec use, List<Attributes> sources) {
+        if (!use.mechanism().algorithm().containsBaseKey()) {
+            return Outcome.OK;
+        }
+        List<ObjectHandle> handles = Stream.concat(Stream.of(use.key()), use.parameters().otherKeys().stream())
+                .toList();
+        Outcome<Outcome.Unit> all = ObjectRules.usable(sources.getFirst(), Operation.DERIVE, use.mechanism());
+        for (int i = 0; i < handles.size() && all.isDone(); i++) {
+            all = access.states().announceCopy(call, session.slot(), handles.get(i), sources.get(i));
+        }
+        return all;
+    }
+
+    private Outcome<ObjectHandle> deriveData(
+            Call call,
+            SessionHandle session,
+            OperationSpec use,
+            ObjectResolver.Resolved base,
+            List<ObjectResolver.Resolved> others,
+            Template template) {
+        return ObjectRules.derivedData(base.object().attributes(), template)
+                .flatMap(attributes -> call.rules()
+                        .enforce(ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
+                        .map(_ -> attributes))
+                .flatMap(attributes -> derived(call, session, use, others, template.attributes())
+                        .flatMap(value -> {
+                            try (value) {
+                                Octets bytesOfValue = value.withBytes(Octets::copyOf);
+                                Attributes complete = attributes.toBuilder()
+                                        .put(AttributeType.VALUE, bytesOfValue)
+                                        .build();
+                                return factory.receive(
+                                        call, session, complete, new KeyImport(Attributes.NONE, Optional.empty()));
+                            }
+                        }));
+    }
+
+    /** The CKA_VALUE_LEN of a new key, or 0 for the mechanism's full output. */
+    static Outcome<Integer> wantedBytes(Attributes key) {
+        long bytes = key.number(AttributeType.VALUE_LEN).orElse(0L);
+        return bytes < 0 || bytes > ObjectLimits.MAX_VALUE_BYTES
+                ? Outcome.refused(Fault.KEY_SIZE_RANGE)
+                : Outcome.done((int) bytes);
+    }
+
+    private Outcome<Secret> derived(
+            Call call,
+            SessionHandle session,
+            OperationSpec use,
+            List<ObjectResolver.Resolved> others,
+            Attributes wanted) {
+        return wantedBytes(wanted).flatMap(bytes -> derived(call, session, use, others, bytes));
+    }
+
+    /** If this node loses one of the other keys meanwhile, requests them again, like {@link ObjectResolver#withKey}. */
+    private Outcome<Secret> derived(
+            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
+        List<ObjectResolver.Resolved> present = others;
+        while (true) {
+            Outcome<Secret> derived = deriveOnce(call, session, use, present, bytes);
+            if (present.stream().allMatch(ObjectResolver.Resolved::isValid)) {
+                return derived;
+            }
+            derived.map(value -> {
+                value.close();
+                return Outcome.Unit.UNIT;
+            });
+            if (call.remainingNanos() == 0) {
+                return Outcome.refused(Fault.DEVICE_ERROR);
+            }
+            switch (others(call, session, use)) {
+                case Outcome.Refused<List<ObjectResolver.Resolved>>(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case Outcome.Done<List<ObjectResolver.Resolved>>(List<ObjectResolver.Resolved> again) -> {
+                    if (!attributesOf(again).equals(attributesOf(others))) {
+                        // The new key's permissions were based on the old attributes.
+                        return Outcome.refused(Fault.KEY_HANDLE_INVALID);
+                    }
+                    present = again;
+                }
+            }
+        }
+    }
+
+    private static List<Attributes> sources(ObjectResolver.Resolved base, List<ObjectResolver.Resolved> others) {
+        return attributesOf(Stream.concat(Stream.of(base), others.stream()).toList());
+    }
+
+    private static List<Attributes> attributesOf(List<ObjectResolver.Resolved> keys) {
+        return keys.stream().map(key -> key.object().attributes()).toList();
+    }
+
+    private Outcome<Secret> deriveOnce(
+            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
+        List<Secret> values = others.stream()
+                .map(other -> other.object().material().orElseThrow())
+                .toList();
+        try {
+            return data.withKey(
+                    call,
+                    session,
+                    Operation.DERIVE,
+                    use,
+                    key -> crypto.derive(key, use.mechanism(), use.parameters(), values, bytes));
+        } finally {
+            values.forEach(Secret::close);
+        }
+    }
+
+    /** The standard has separate codes for wrapping and unwrapping keys. */
+    static <T> Outcome<T> renamed(Outcome<T> outcome, UnaryOperator<Fault> names) {
+        return outcome instanceof Outcome.Refused<T>(Fault fault) ? Outcome.refused(names.apply(fault)) : outcome;
+    }
+
+    private static Fault ofWrappingKey(Fault fault) {
+        return switch (fault) {
+            case OBJECT_HANDLE_INVALID, KEY_HANDLE_INVALID -> Fault.WRAPPING_KEY_HANDLE_INVALID;
+            case KEY_TYPE_INCONSISTENT -> Fault.WRAPPING_KEY_TYPE_INCONSISTENT;
+            case KEY_SIZE_RANGE -> Fault.WRAPPING_KEY_SIZE_RANGE;
+            // The key to wrap is too long, or not a whole number of blocks.
+            case DATA_LEN_RANGE -> Fault.KEY_SIZE_RANGE;
+            default -> fault;
+        };
+    }
+
+    static Fault ofUnwrappingKey(Fault fault) {
+        return switch (fault) {
+            case OBJECT_HANDLE_INVALID, KEY_HANDLE_INVALID -> Fault.UNWRAPPING_KEY_HANDLE_INVALID;
+            case KEY_TYPE_INCONSISTENT -> Fault.UNWRAPPING_KEY_TYPE_INCONSISTENT;
+            case KEY_SIZE_RANGE -> Fault.UNWRAPPING_KEY_SIZE_RANGE;
+            case ENCRYPTED_DATA_INVALID -> Fault.WRAPPED_KEY_INVALID;
+            case ENCRYPTED_DATA_LEN_RANGE -> Fault.WRAPPED_KEY_LEN_RANGE;
+            default -> fault;
+        };
+    }
+}

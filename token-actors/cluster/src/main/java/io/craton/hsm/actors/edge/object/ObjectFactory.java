@@ -1,0 +1,359 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
+import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
+import io.craton.hsm.actors.edge.session.ObjectResolver;
+import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.actors.edge.session.SessionService;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.Pace;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.key.KeyImport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Creates objects: generates or imports keys on this node, seals them, and stores them in the token or session.
+ * Thread-safe.
+ */
+public final class ObjectFactory {
+    private final SessionRegistry registry;
+    private final SessionService sessions;
+    private final ObjectResolver access;
+    private final CryptoModule crypto;
+    private final CryptoDispatcher dispatcher;
+    private final ObjectPlacement placement;
+
+    public ObjectFactory(
+            SessionRegistry registry,
+            SessionService sessions,
+            ObjectResolver access,
+            CryptoModule crypto,
+            CryptoDispatcher dispatcher,
+            ObjectPlacement placement) {
+        this.registry = registry;
+        this.sessions = sessions;
+        this.access = access;
+        this.crypto = crypto;
+        this.dispatcher = dispatcher;
+        this.placement = placement;
+    }
+
+    public Outcome<ObjectHandle> create(Call call, SessionHandle session, Template template) {
+        return completed(call, session, template)
+                .flatMap(attributes -> once(
+                        call,
+                        session,
+                        paceOfImport(attributes),
+                        attributes,
+                        () -> imported(call, attributes, template)
+                                .flatMap(this::withCheckValue)
+                                .flatMap(draft -> placeOne(call, session, draft))));
+    }
+
+    public Outcome<List<ObjectHandle>> createAll(Call call, SessionHandle session, List<Template> templates) {
+        if (templates.isEmpty()
+                || templates.size() > HsmRequest.CreateObjects.MAX_OBJECTS
+                || !templates.stream().allMatch(it -> it.attributes().flag(AttributeType.TOKEN))) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        List<Draft> drafts = new ArrayList<>();
+        try {
+            Outcome<Boolean> drafted = Outcome.done(true);
+            for (Template template : templates) {
+                drafted = drafted.flatMap(_ -> drafted(call, session, template)).map(drafts::add);
+            }
+            return drafted.flatMap(_ -> placement.place(call, session, drafts));
+        } finally {
+            drafts.forEach(Draft::close);
+        }
+    }
+
+    public Outcome<Attributes> check(Call call, SessionHandle session, Template template) {
+        return drafted(call, session, template).map(draft -> {
+            draft.close();
+            return draft.attributes();
+        });
+    }
+
+    private Outcome<Draft> drafted(Call call, SessionHandle session, Template template) {
+        return completed(call, session, template)
+                .flatMap(attributes -> imported(call, attributes, template))
+                .flatMap(this::withCheckValue);
+    }
+
+    private Outcome<Attributes> completed(Call call, SessionHandle session, Template template) {
+        return ObjectRules.created(template)
+                .map(this::marked)
+                .flatMap(attributes -> checked(call, session, attributes));
+    }
+
+    /**
+     * Creates an object unless an earlier attempt of the request did. Only slow work checks in advance; a retry of
+     * quick work is detected when the object is stored.
+     */
+    private Outcome<ObjectHandle> once(
+            Call call, SessionHandle session, Pace pace, Attributes wanted, Supplier<Outcome<ObjectHandle>> make) {
+        return pace == Pace.QUICK
+                ? make.get()
+                : placement
+                        .madeBefore(call, session, wanted.flag(AttributeType.TOKEN), 1)
+                        .flatMap(made -> made.isEmpty() ? make.get() : Outcome.done(made.getFirst()));
+    }
+
+    private Outcome<Draft> imported(Call call, Attributes attributes, Template template) {
+        ObjectClass objectClass = attributes.objectClass().orElseThrow();
+        if (!objectClass.isKey()) {
+            return Outcome.done(new Draft(attributes, Optional.empty()));
+        }
+        KeyType type = attributes.keyType().orElseThrow();
+        Outcome<KeyImport> key = dispatcher.onCallerThread(
+                call,
+                paceOfImport(attributes),
+                () -> crypto.importKey(objectClass, type, attributes, template.keyMaterial()));
+        return key.flatMap(it -> draft(attributes, it));
+    }
+
+    /** A refusal closes the material. */
+    private static Outcome<Draft> draft(Attributes attributes, KeyImport key) {
+        Outcome<Draft> draft = ObjectRules.withCheckedFacts(attributes, key.facts())
+                .map(complete -> new Draft(complete, key.material()));
+        if (!draft.isDone()) {
+            key.material().ifPresent(Secret::close);
+        }
+        return draft;
+    }
+
+    private static Pace paceOfImport(Attributes object) {
+        return object.objectClass().equals(Optional.of(ObjectClass.PRIVATE_KEY))
+                ? Pace.ofImport(object.keyType().orElseThrow())
+                : Pace.QUICK;
+    }
+
+    /**
+     * Stores an unwrapped or derived key: the raw bytes of a secret key, or a private key in PKCS#8. Closes {@code
+     * value}.
+     */
+    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, Secret value) {
+        ObjectClass objectClass = attributes.objectClass().orElseThrow();
+        KeyType type = attributes.keyType().orElseThrow();
+        Pace pace = paceOfImport(attributes);
+        Supplier<Outcome<KeyImport>> imported = () -> objectClass == ObjectClass.SECRET_KEY
+                ? crypto.importKey(objectClass, type, attributes, Map.of(AttributeType.VALUE, value))
+                : crypto.importPkcs8(type, value);
+        try (value) {
+            return once(
+                    call,
+                    session,
+                    pace,
+                    attributes,
+                    () -> dispatcher
+                            .onCallerThread(call, pace, imported)
+                            .flatMap(key -> receive(call, session, attributes, key)));
+        }
+    }
+
+    /** Stores several derived secret keys atomically. Closes {@code values}. */
+    Outcome<List<ObjectHandle>> receive(
+            Call call, SessionHandle session, List<Attributes> attributes, List<Secret> values) {
+        List<Draft> drafts = new ArrayList<>();
+        try {
+            for (int i = 0; i < values.size(); i++) {
+                Attributes wanted = attributes.get(i);
+                Secret value = values.get(i);
+                Outcome<Draft> draft = checked(call, session, wanted)
+                        .flatMap(_ -> crypto.importKey(
+                                ObjectClass.SECRET_KEY,
+                                wanted.keyType().orElseThrow(),
+                                wanted,
+                                Map.of(AttributeType.VALUE, value)))
+                        .flatMap(key ->
+                                withCheckValue(new Draft(ObjectRules.withFacts(wanted, key.facts()), key.material())));
+                switch (draft) {
+                    case Outcome.Done<Draft>(Draft made) -> drafts.add(made);
+                    case Outcome.Refused<Draft>(Fault fault) -> {
+                        return Outcome.refused(fault);
+                    }
+                }
+            }
+            return placement.place(call, session, drafts);
+        } finally {
+            drafts.forEach(Draft::close);
+            values.forEach(Secret::close);
+        }
+    }
+
+    /** Stores an object that has already been imported. Closes the material of {@code key}. */
+    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, KeyImport key) {
+        Outcome<Attributes> checked = checked(call, session, attributes);
+        if (!checked.isDone()) {
+            key.material().ifPresent(Secret::close);
+        }
+        return checked.flatMap(_ -> draft(attributes, key))
+                .flatMap(this::withCheckValue)
+                .flatMap(complete -> placeOne(call, session, complete));
+    }
+
+    /** Adds the check value if the object has one and its template does not suppress it. A refusal closes the draft. */
+    Outcome<Draft> withCheckValue(Draft draft) {
+        Attributes attributes = draft.attributes();
+        if (!ObjectRules.wantsCheckValue(attributes)) {
+            return Outcome.done(draft);
+        }
+        Outcome<Octets> computed = draft.material()
+                .map(value -> crypto.checkValue(attributes.keyType().orElseThrow(), value))
+                .orElseGet(() -> crypto.checkValue(
+                        attributes.bytes(AttributeType.VALUE).orElseThrow().toByteArray()));
+        if (computed.equals(Outcome.refused(Fault.MECHANISM_INVALID)) && !attributes.has(AttributeType.CHECK_VALUE)) {
+            // A validated module without SHA-1 cannot compute it.
+            return Outcome.done(draft);
+        }
+        Outcome<Draft> complete = computed.flatMap(value -> ObjectRules.withCheckValue(attributes, value))
+                .map(checked -> new Draft(checked, draft.material()));
+        if (!complete.isDone()) {
+            draft.close();
+        }
+        return complete;
+    }
+
+    public Outcome<ObjectHandle> copy(Call call, SessionHandle session, ObjectHandle source, Template changes) {
+        return access.open(call, session, source)
+                .flatMap(resolved -> registry.session(call, session)
+                        .flatMap(here -> access.grants()
+                                .checkCopy(call, here, resolved.object().attributes()))
+                        .flatMap(_ -> ObjectRules.copied(resolved.object().attributes(), changes))
+                        .flatMap(attributes ->
+                                access.states().mayBecome(call, session.slot(), resolved.object(), attributes))
+                        .flatMap(attributes -> access.states().copied(source, attributes))
+                        .flatMap(attributes -> sessions.mayBecome(
+                                        call, session, resolved.object().attributes(), attributes)
+                                .flatMap(_ -> checked(call, session, attributes)))
+                        .flatMap(attributes -> access.states()
+                                .announceCopy(call, session.slot(), source, attributes)
+                                .map(_ -> attributes))
+                        .flatMap(attributes -> placeOne(
+                                call,
+                                session,
+                                new Draft(attributes, resolved.object().material()))));
+    }
+
+    /** Marks a new key as created in approved mode, if it was. */
+    Attributes marked(Attributes key, Mechanism mechanism, Operation operation) {
+        return crypto.serves(mechanism, operation) ? marked(key) : key;
+    }
+
+    /**
+     * Marks a key as created or imported in approved mode, which {@code ApprovedKeyFilter} requires.
+     */
+    private Attributes marked(Attributes key) {
+        if (!crypto.isInApprovedMode()
+                || key.objectClass().filter(ObjectClass::isKey).isEmpty()) {
+            return key;
+        }
+        return key.toBuilder().put(AttributeType.VENDOR_FIPS_APPROVED, true).build();
+    }
+
+    /** Marks a derived or unwrapped key only if all its source keys are marked. */
+    Attributes marked(Attributes key, List<Attributes> sources, Mechanism mechanism, Operation operation) {
+        return sources.stream().allMatch(source -> source.flag(AttributeType.VENDOR_FIPS_APPROVED))
+                ? marked(key, mechanism, operation)
+                : key;
+    }
+
+    public Outcome<ObjectHandle> generateKey(Call call, SessionHandle session, Mechanism mechanism, Template template) {
+        return ObjectRules.generatedSecretKey(mechanism, template)
+                .map(attributes -> marked(attributes, mechanism, Operation.GENERATE))
+                .flatMap(attributes -> checked(call, session, attributes))
+                .flatMap(attributes -> dispatcher
+                        .onCallerThread(
+                                call,
+                                mechanism.pace(Operation.GENERATE),
+                                () -> crypto.generateSecretKey(
+                                        attributes.keyType().orElseThrow(),
+                                        attributes
+                                                .number(AttributeType.VALUE_LEN)
+                                                .orElseThrow()
+                                                .intValue()))
+                        .map(material -> new Draft(attributes, Optional.of(material))))
+                .flatMap(this::withCheckValue)
+                .flatMap(draft -> placeOne(call, session, draft));
+    }
+
+    /** Derives a key from a password. The caller still owns the password. */
+    public Outcome<ObjectHandle> passwordKey(
+            Call call,
+            SessionHandle session,
+            MechanismParameters.Password parameters,
+            Secret password,
+            Template template) {
+        Pace pace = Mechanism.PKCS5_PBKD2.pace(Operation.GENERATE);
+        return ObjectRules.passwordKey(Mechanism.PKCS5_PBKD2, template)
+                .flatMap(attributes -> checked(call, session, attributes))
+                .flatMap(attributes -> once(
+                        call,
+                        session,
+                        pace,
+                        attributes,
+                        () -> dispatcher
+                                .onCallerThread(
+                                        call,
+                                        pace,
+                                        () -> crypto.derive(
+                                                password,
+                                                parameters,
+                                                attributes
+                                                        .number(AttributeType.VALUE_LEN)
+                                                        .orElseThrow()
+                                                        .intValue(),
+                                                () -> call.remainingNanos() > 0))
+                                .map(material -> new Draft(attributes, Optional.of(material)))
+                                .flatMap(draft -> placeOne(call, session, draft))));
+    }
+
+    /**
+     * Checks the grants, the key policy and trust rules. Also fails early for a token object in a read-only session and
+     * for a private object without a user login.
+     */
+    Outcome<Attributes> checked(Call call, SessionHandle handle, Attributes attributes) {
+        return registry.session(call, handle).flatMap(session -> {
+            if (attributes.flag(AttributeType.TOKEN) && !session.isReadWrite()) {
+                return Outcome.refused(Fault.SESSION_READ_ONLY);
+            }
+            Outcome<Outcome.Unit> visible = attributes.flag(AttributeType.PRIVATE)
+                    ? sessions.login(call, session)
+                            .flatMap(login -> login.equals(Optional.of(Role.USER))
+                                    ? Outcome.OK
+                                    : Outcome.refused(Fault.USER_NOT_LOGGED_IN))
+                    : Outcome.OK;
+            return visible.flatMap(_ -> access.grants().checkCreate(call, session, attributes))
+                    .flatMap(_ -> sessions.mayMake(call, handle, attributes))
+                    .map(_ -> attributes);
+        });
+    }
+
+    private Outcome<ObjectHandle> placeOne(Call call, SessionHandle session, Draft draft) {
+        try (draft) {
+            return placement.place(call, session, List.of(draft)).map(List::getFirst);
+        }
+    }
+}

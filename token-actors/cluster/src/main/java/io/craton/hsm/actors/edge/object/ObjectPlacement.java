@@ -1,0 +1,132 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.actors.edge.session.SessionService;
+import io.craton.hsm.actors.seal.SealContext;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.codec.AttributesCodec;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.session.SessionCommand;
+import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.seal.Sealer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** Seals new objects and passes them to their token or session, which creates them once per request. Thread-safe. */
+public final class ObjectPlacement {
+    private final SessionRegistry registry;
+    private final SessionService sessions;
+    private final ObjectUids uids;
+    private final Sealer transit;
+    private final Sealer kept;
+
+    /**
+     * @param transit seals objects sent to a token actor
+     * @param kept seals session objects, which are stored as they are
+     */
+    public ObjectPlacement(
+            SessionRegistry registry, SessionService sessions, CryptoModule crypto, Sealer transit, Sealer kept) {
+        this.registry = registry;
+        this.sessions = sessions;
+        this.uids = new ObjectUids(crypto);
+        this.transit = transit;
+        this.kept = kept;
+    }
+
+    /** A new object before it is sealed. Its creator closes the material. */
+    record Draft(Attributes attributes, Optional<Secret> material) implements AutoCloseable {
+        boolean isOnToken() {
+            return attributes.flag(AttributeType.TOKEN);
+        }
+
+        boolean isPrivate() {
+            return attributes.flag(AttributeType.PRIVATE);
+        }
+
+        @Override
+        public void close() {
+            material.ifPresent(Secret::close);
+        }
+    }
+
+    /** Seals and stores the drafts, which must all be token objects or all session objects. */
+    Outcome<List<ObjectHandle>> place(Call call, SessionHandle session, List<Draft> drafts) {
+        if (call.remainingNanos() == 0) {
+            // The caller sees a failure, so it must not find the objects later.
+            return Outcome.refused(Fault.DEVICE_ERROR);
+        }
+        boolean onToken = drafts.getFirst().isOnToken();
+        if (!onToken && drafts.stream().anyMatch(draft -> KeyLimits.areOn(draft.attributes()))) {
+            return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
+        }
+        Sealer sealer = onToken ? transit : kept;
+        List<NewObject> objects = drafts.stream()
+                .map(draft -> sealed(session.slot(), draft, sealer))
+                .toList();
+        Outcome<Result> result = onToken
+                ? sessions.ask(call, session.slot(), creation(call, session, objects))
+                : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
+        return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
+    }
+
+    private static List<ObjectHandle> named(Call call, List<ObjectHandle> handles, List<Draft> drafts) {
+        for (int i = 0; i < handles.size(); i++) {
+            call.names().note(handles.get(i), ObjectName.of(drafts.get(i).attributes()));
+        }
+        return handles;
+    }
+
+    private TokenCommand creation(Call call, SessionHandle session, List<NewObject> objects) {
+        UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), System.currentTimeMillis());
+        return new TokenCommand.CreateObjects(sessions.cause(call), session, objects, by);
+    }
+
+    /**
+     * The objects that an earlier attempt of this request created, or empty if there was none.
+     *
+     * @param count how many objects the request creates there
+     */
+    Outcome<List<ObjectHandle>> madeBefore(Call call, SessionHandle session, boolean onToken, int count) {
+        Outcome<Result> result = onToken
+                ? sessions.ask(call, session.slot(), new TokenCommand.FindResult(sessions.cause(call)))
+                : registry.execute(call, session, new SessionCommand.FindResult(sessions.request(call)));
+        return result.flatMap(it -> it.equals(Result.NOTHING) ? Outcome.done(List.of()) : handles(it, count));
+    }
+
+    /** Any other result belongs to a different request without a content digest. */
+    private static Outcome<List<ObjectHandle>> handles(Result result, int count) {
+        return result instanceof Result.Objects(List<ObjectHandle> handles) && handles.size() == count
+                ? Outcome.done(handles)
+                : Outcome.refused(Fault.REQUEST_NUMBER_REUSED);
+    }
+
+    NewObject sealed(SlotId slot, Draft draft, Sealer sealer) {
+        Octets uid = uids.next();
+        byte[] encoded = AttributesCodec.encode(draft.attributes().toBuilder()
+                .put(AttributeType.UNIQUE_ID, Octets.copyOf(uid.toHex().getBytes(StandardCharsets.US_ASCII)))
+                .build());
+        Octets attributes =
+                draft.isPrivate() ? sealer.seal(encoded, SealContext.of(slot, uid, false)) : Octets.wrap(encoded);
+        return new NewObject(
+                uid,
+                draft.isPrivate(),
+                attributes,
+                draft.material().map(material -> sealer.seal(material, SealContext.of(slot, uid, true))));
+    }
+}

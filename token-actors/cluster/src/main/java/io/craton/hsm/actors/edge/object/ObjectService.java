@@ -1,0 +1,370 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.edge.operation.UsageBudget;
+import io.craton.hsm.actors.edge.session.EdgeObject;
+import io.craton.hsm.actors.edge.session.EdgeSession;
+import io.craton.hsm.actors.edge.session.GrantChecks;
+import io.craton.hsm.actors.edge.session.ObjectResolver;
+import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.actors.edge.session.SessionService;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.rules.Reading;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.session.CommittedVersion;
+import io.craton.hsm.core.session.PresentedReceipts;
+import io.craton.hsm.core.session.Receipt;
+import io.craton.hsm.core.session.SessionCommand;
+import io.craton.hsm.core.session.SessionLimits;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.crypto.CryptoModule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reads, finds, changes and destroys objects for sessions on this node. Thread-safe. */
+public final class ObjectService {
+    /** Sessions that one request restores at a time. Each asks the token's leader, even if it does not exist. */
+    private static final int MAX_PARALLEL_RESTORES = 64;
+
+    private final SessionRegistry registry;
+    private final SessionService sessions;
+    private final ObjectResolver access;
+    private final CryptoModule crypto;
+    private final UsageBudget limits;
+
+    public ObjectService(
+            SessionRegistry registry,
+            SessionService sessions,
+            ObjectResolver access,
+            CryptoModule crypto,
+            UsageBudget limits) {
+        this.limits = limits;
+        this.registry = registry;
+        this.sessions = sessions;
+        this.access = access;
+        this.crypto = crypto;
+    }
+
+    public Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
+        return access.open(call, session, handle)
+                .flatMap(resolved -> access.states().attributes(call, session.slot(), resolved.object()));
+    }
+
+    public Outcome<List<AttributeAnswer>> attributes(
+            Call call, SessionHandle session, ObjectHandle handle, List<AttributeType> types) {
+        return registry.session(call, session)
+                .flatMap(here -> access.open(call, here, handle)
+                        .flatMap(resolved -> access.mayUse(call, here, handle, resolved.object())
+                                .flatMap(mayUse -> stateAnswer(call, session, resolved.object(), types)
+                                        .flatMap(state -> counted(call, session, handle, resolved.object(), types)
+                                                .flatMap(shown ->
+                                                        answers(resolved.object(), shown, types, mayUse, state))))));
+    }
+
+    /** The value of CKA_VENDOR_KEY_STATE, if it is wanted. It depends on the time, so it is computed for each request. */
+    private Outcome<AttributeAnswer> stateAnswer(
+            Call call, SessionHandle session, EdgeObject object, List<AttributeType> types) {
+        return types.contains(AttributeType.VENDOR_KEY_STATE)
+                        && object.attributes()
+                                .objectClass()
+                                .filter(ObjectClass::isKey)
+                                .isPresent()
+                ? access.states()
+                        .state(call, session.slot(), object)
+                        .map(state -> new AttributeAnswer.Value(AttributeValue.of(state.id())))
+                : Outcome.done(new AttributeAnswer.Absent());
+    }
+
+    /** The object's attributes, with its current counters if they are wanted. These are never cached. */
+    private Outcome<Attributes> counted(
+            Call call, SessionHandle session, ObjectHandle handle, EdgeObject object, List<AttributeType> types) {
+        if (object.limits().isEmpty() || types.stream().noneMatch(LimitStatus::determines)) {
+            return Outcome.done(object.attributes());
+        }
+        return limits.status(call, session.slot(), handle).map(status -> status.addedTo(object.attributes()));
+    }
+
+    /** @param mayUse whether the grants allow reading key material and the value of a data object */
+    private Outcome<List<AttributeAnswer>> answers(
+            EdgeObject object, Attributes shown, List<AttributeType> types, boolean mayUse, AttributeAnswer state) {
+        List<AttributeAnswer> answers = new ArrayList<>(types.size());
+        for (AttributeType type : types) {
+            if (type == AttributeType.VENDOR_KEY_STATE) {
+                answers.add(state);
+                continue;
+            }
+            Outcome<AttributeAnswer> next = mayUse || !isContent(object.attributes(), type)
+                    ? answer(object, shown, type)
+                    : Outcome.done(new AttributeAnswer.Sensitive());
+            switch (next) {
+                case Outcome.Done<AttributeAnswer>(AttributeAnswer answer) -> answers.add(answer);
+                case Outcome.Refused<AttributeAnswer>(Fault fault) -> {
+                    answers.forEach(ObjectService::close);
+                    return Outcome.refused(fault);
+                }
+            }
+        }
+        return Outcome.done(List.copyOf(answers));
+    }
+
+    private static boolean isContent(Attributes object, AttributeType type) {
+        return ObjectRules.reading(object, type) == Reading.MATERIAL
+                || (type == AttributeType.VALUE && object.objectClass().equals(Optional.of(ObjectClass.DATA)));
+    }
+
+    private static void close(AttributeAnswer unsent) {
+        if (unsent instanceof AttributeAnswer.Material(Secret value)) {
+            value.close();
+        }
+    }
+
+    private Outcome<AttributeAnswer> answer(EdgeObject object, Attributes shown, AttributeType type) {
+        return switch (ObjectRules.reading(shown, type)) {
+            case VALUE ->
+                Outcome.done(ObjectRules.value(shown, type)
+                        .<AttributeAnswer>map(AttributeAnswer.Value::new)
+                        .orElseGet(AttributeAnswer.Absent::new));
+            case MATERIAL ->
+                access.mayUseValue(object) ? material(object, type) : Outcome.done(new AttributeAnswer.Sensitive());
+            case SENSITIVE -> Outcome.done(new AttributeAnswer.Sensitive());
+            case ABSENT -> Outcome.done(new AttributeAnswer.Absent());
+        };
+    }
+
+    /** Only ATTRIBUTE_TYPE_INVALID means that the key lacks the attribute. Other faults are passed on. */
+    private Outcome<AttributeAnswer> material(EdgeObject object, AttributeType type) {
+        KeyType keyType = object.attributes().keyType().orElseThrow();
+        Optional<Secret> material = object.material();
+        if (material.isEmpty()) {
+            return Outcome.done(new AttributeAnswer.Absent());
+        }
+        try (Secret whole = material.get()) {
+            return switch (crypto.exportAttribute(keyType, whole, type)) {
+                case Outcome.Done<Secret>(Secret part) -> Outcome.done(new AttributeAnswer.Material(part));
+                case Outcome.Refused<Secret>(Fault fault) ->
+                    fault == Fault.ATTRIBUTE_TYPE_INVALID
+                            ? Outcome.done(new AttributeAnswer.Absent())
+                            : Outcome.refused(fault);
+            };
+        }
+    }
+
+    /**
+     * A missing object is still passed to the state machine, because an earlier attempt of this request may have
+     * destroyed it.
+     */
+    public Outcome<Outcome.Unit> destroy(Call call, SessionHandle session, ObjectHandle handle) {
+        if (isRestricted(call, session, handle)) {
+            return withGranted(
+                    call,
+                    session,
+                    handle,
+                    object -> GrantChecks.require(
+                                    call, session.slot(), Right.DESTROY, object, Denial.DESTROY_NOT_GRANTED)
+                            .flatMap(_ -> ObjectRules.destroyable(object))
+                            .flatMap(_ -> tokenChange(
+                                    call,
+                                    session,
+                                    new TokenCommand.DestroyObject(sessions.cause(call), session, handle))));
+        }
+        Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
+                .flatMap(resolved -> ObjectRules.destroyable(resolved.object().attributes()));
+        boolean perhapsDestroyed =
+                handle.isWellFormed() && allowed.equals(Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
+        if (!allowed.isDone() && !perhapsDestroyed) {
+            return allowed;
+        }
+        if (allowed.isDone()
+                && handle.isSessionObject()
+                && !handle.owner(session.slot()).equals(session)) {
+            EdgeSession owner = registry.residencies().session(handle.owner(session.slot()));
+            if (owner != null) {
+                owner.markChangedByOthers();
+            }
+        }
+        return handle.isSessionObject()
+                ? inOwner(call, session, handle, new SessionCommand.DestroyObject(sessions.request(call), handle))
+                : tokenChange(call, session, new TokenCommand.DestroyObject(sessions.cause(call), session, handle));
+    }
+
+    public Outcome<Outcome.Unit> change(Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
+        if (handle.isBuiltIn()) {
+            return access.open(call, session, handle)
+                    .flatMap(resolved -> ObjectRules.changed(resolved.object().attributes(), changes))
+                    .map(_ -> Outcome.Unit.UNIT);
+        }
+        if (isRestricted(call, session, handle)) {
+            return withGranted(
+                    call,
+                    session,
+                    handle,
+                    before -> changed(call, session, before, changes)
+                            .flatMap(after -> registry.session(call, session)
+                                    .flatMap(here -> access.grants().checkChange(call, here, before, after)))
+                            .flatMap(_ -> changeOnToken(call, session, handle, changes)));
+        }
+        if (!handle.isSessionObject()) {
+            // Only notes the object's present name for the audit log. The leader decides, also about a retry.
+            var _ = access.open(call, session, handle);
+            return changeOnToken(call, session, handle, changes);
+        }
+        return access.open(call, session, handle)
+                .flatMap(resolved -> changed(call, session, resolved.object(), changes))
+                .flatMap(next -> registry.owner(call, session.slot(), handle)
+                        .flatMap(owner -> inOwner(
+                                call,
+                                session,
+                                handle,
+                                new SessionCommand.ChangeObject(sessions.request(call), owner.sealed(handle, next)))));
+    }
+
+    private static boolean isRestricted(Call call, SessionHandle session, ObjectHandle handle) {
+        return !handle.isSessionObject()
+                && !handle.isBuiltIn()
+                && !call.access().policy().isUnrestricted(session.slot());
+    }
+
+    /**
+     * Changes a token object for an application with grants. The change of a missing object is not passed to the
+     * leader, because a concurrent login or creation could make the object appear there unchecked. The leader is only
+     * asked whether an earlier attempt of the request has succeeded.
+     */
+    private Outcome<Outcome.Unit> withGranted(
+            Call call, SessionHandle session, ObjectHandle handle, Function<Attributes, Outcome<Outcome.Unit>> change) {
+        Outcome<Attributes> object = facts(call, session, handle);
+        if (object.equals(Outcome.refused(Fault.OBJECT_HANDLE_INVALID))
+                && call.access().denial().isEmpty()) {
+            return tokenChange(call, session, new TokenCommand.FindResult(sessions.cause(call)))
+                    .flatMap(_ -> call.retry().isSet() ? Outcome.OK : Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
+        }
+        return object.flatMap(change);
+    }
+
+    /**
+     * The token's leader decides, and replies with a fault only. If a key rule may be the cause, this node repeats the checks to record the rule in
+     * {@code call}. The leader's answer stands in any case.
+     */
+    private Outcome<Outcome.Unit> changeOnToken(
+            Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
+        Outcome<Result> result = sessions.ask(
+                call,
+                session.slot(),
+                replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo));
+        if (result instanceof Outcome.Refused<Result>(Fault fault)
+                && (fault == Fault.ATTRIBUTE_READ_ONLY || fault == Fault.ACTION_PROHIBITED)) {
+            access.open(call, session, handle).flatMap(before -> changed(call, session, before.object(), changes));
+        }
+        return result.map(_ -> Outcome.Unit.UNIT);
+    }
+
+    private Outcome<Attributes> changed(Call call, SessionHandle session, EdgeObject object, Attributes changes) {
+        return changed(call, session, object.attributes(), changes)
+                .flatMap(after -> access.states().mayBecome(call, session.slot(), object, after));
+    }
+
+    private Outcome<Attributes> changed(Call call, SessionHandle session, Attributes before, Attributes changes) {
+        return ObjectRules.changed(before, changes)
+                .flatMap(after ->
+                        sessions.mayBecome(call, session, before, after).map(_ -> after));
+    }
+
+    private Outcome<Outcome.Unit> tokenChange(Call call, SessionHandle session, TokenCommand command) {
+        return sessions.ask(call, session.slot(), command).map(_ -> Outcome.Unit.UNIT);
+    }
+
+    /**
+     * Destroys the private objects in all sessions of an application that has logged out. The logout is answered only
+     * afterwards: if this node fails first, the request is retried on another node, so the objects cannot reappear at
+     * the next login. That includes objects that exist only in receipts.
+     */
+    public Outcome<Outcome.Unit> loggedOut(Call call, SlotId slot) {
+        return registry.all(call, slot).flatMap(all -> {
+            for (EdgeSession session : all) {
+                Outcome<Result> destroyed =
+                        registry.execute(call, session.handle(), new SessionCommand.DestroyPrivateObjects());
+                // A session that has ended meanwhile has no objects left.
+                if (destroyed instanceof Outcome.Refused<Result>(Fault fault)
+                        && fault != Fault.SESSION_HANDLE_INVALID) {
+                    return Outcome.refused(fault);
+                }
+            }
+            return Outcome.OK;
+        });
+    }
+
+    /** Restores the receipts of each session in the order of their versions, and the sessions in parallel. */
+    public Outcome<PresentedReceipts> restore(Call call, List<Receipt> receipts) {
+        if (receipts.size() > SessionLimits.MAX_PRESENTED_RECEIPTS) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        Map<SessionHandle, List<Receipt>> bySession = receipts.stream()
+                .sorted(Comparator.comparingLong(Receipt::version))
+                .collect(Collectors.groupingBy(Receipt::session, TreeMap::new, Collectors.toList()));
+        List<CompletableFuture<Outcome<PresentedReceipts>>> answers = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(
+                MAX_PARALLEL_RESTORES, Thread.ofVirtual().factory())) {
+            bySession.forEach((session, own) ->
+                    answers.add(CompletableFuture.supplyAsync(() -> restore(call, session, own), threads)));
+        }
+        List<CommittedVersion> committed = new ArrayList<>();
+        int restored = 0;
+        for (CompletableFuture<Outcome<PresentedReceipts>> answer : answers) {
+            if (!(answer.join() instanceof Outcome.Done<PresentedReceipts>(PresentedReceipts part))) {
+                return answer.join();
+            }
+            committed.addAll(part.committed());
+            restored += part.restored();
+        }
+        return Outcome.done(new PresentedReceipts(List.copyOf(committed), restored));
+    }
+
+    private Outcome<PresentedReceipts> restore(Call call, SessionHandle session, List<Receipt> receipts) {
+        EdgeSession copy = registry.residencies().session(session);
+        if (copy != null && copy.application().equals(call.application())) {
+            // Even a stale copy knows that these are committed, so a node without a majority can accept them.
+            CommittedVersion committed = copy.changes().committedVersion();
+            if (receipts.getLast().version() <= committed.version()) {
+                return Outcome.done(new PresentedReceipts(List.of(committed), 0));
+            }
+        }
+        Outcome<PresentedReceipts> answer =
+                registry.change(call, session, here -> here.changes().restore(receipts));
+        return answer.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))
+                ? Outcome.done(new PresentedReceipts(List.of(CommittedVersion.ofEnded(session)), 0))
+                : answer;
+    }
+
+    private Outcome<Outcome.Unit> inOwner(
+            Call call, SessionHandle session, ObjectHandle handle, SessionCommand command) {
+        Outcome<Result> result = registry.execute(call, handle.owner(session.slot()), command);
+        // An application cannot see the objects of another application's session.
+        return result.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))
+                ? Outcome.refused(Fault.OBJECT_HANDLE_INVALID)
+                : result.map(_ -> Outcome.Unit.UNIT);
+    }
+}

@@ -1,0 +1,99 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
+import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.rotation.Successor;
+import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.seal.Sealer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Generates the objects of a successor on this node, as for an application, and seals them for the leader. Thread-safe. */
+public final class SuccessorFactory {
+    /** Rotations share the permits of one application. */
+    private static final ApplicationId ROTATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
+
+    private static final int ID_BYTES = 16;
+
+    private final ObjectFactory factory;
+    private final ObjectPlacement placement;
+    private final CryptoModule crypto;
+    private final CryptoDispatcher dispatcher;
+    private final Sealer transit;
+
+    public SuccessorFactory(
+            ObjectFactory factory,
+            ObjectPlacement placement,
+            CryptoModule crypto,
+            CryptoDispatcher dispatcher,
+            Sealer transit) {
+        this.factory = factory;
+        this.placement = placement;
+        this.crypto = crypto;
+        this.dispatcher = dispatcher;
+        this.transit = transit;
+    }
+
+    Octets newId() {
+        byte[] id = new byte[ID_BYTES];
+        crypto.random(id);
+        return Octets.wrap(id);
+    }
+
+    /** The private or secret key comes first. */
+    Outcome<List<NewObject>> generate(SlotId slot, Successor plan, long deadlineNanos) {
+        return dispatcher.onCallerThread(
+                new Call(ROTATION, 1, 1, deadlineNanos, 0),
+                plan.mechanism().pace(plan.isPair() ? Operation.GENERATE_KEY_PAIR : Operation.GENERATE),
+                () -> plan.isPair() ? pair(slot, plan) : secret(slot, plan));
+    }
+
+    private Outcome<List<NewObject>> pair(SlotId slot, Successor plan) {
+        Mechanism mechanism = plan.mechanism();
+        return ObjectRules.generatedKeyPair(mechanism, Template.of(plan.publicKey()), Template.of(plan.key()))
+                .flatMap(pair -> crypto.generateKeyPair(mechanism, KeyPairFactory.parameters(pair.wanted()))
+                        .map(made -> {
+                            UnaryOperator<Attributes> complete = key -> ObjectRules.withFacts(
+                                    factory.marked(key, mechanism, Operation.GENERATE_KEY_PAIR), made.publicFacts());
+                            return List.of(
+                                    sealed(
+                                            slot,
+                                            new Draft(
+                                                    complete.apply(pair.privateKey()),
+                                                    Optional.of(made.privateMaterial()))),
+                                    sealed(slot, new Draft(complete.apply(pair.publicKey()), Optional.empty())));
+                        }));
+    }
+
+    private Outcome<List<NewObject>> secret(SlotId slot, Successor plan) {
+        return ObjectRules.generatedSecretKey(plan.mechanism(), Template.of(plan.key()))
+                .map(key -> factory.marked(key, plan.mechanism(), Operation.GENERATE))
+                .flatMap(key -> crypto.generateSecretKey(
+                                key.keyType().orElseThrow(),
+                                key.number(AttributeType.VALUE_LEN)
+                                        .orElseThrow()
+                                        .intValue())
+                        .map(material -> new Draft(key, Optional.of(material))))
+                .flatMap(factory::withCheckValue)
+                .map(draft -> List.of(sealed(slot, draft)));
+    }
+
+    private NewObject sealed(SlotId slot, Draft draft) {
+        try (draft) {
+            return placement.sealed(slot, draft, transit);
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package io.craton.hsm.actors.edge.operation;
+
+import io.craton.hsm.actors.edge.session.EdgeObject;
+import io.craton.hsm.actors.edge.session.SessionService;
+import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.HeldUses;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.StatefulSigning;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.crypto.engine.UsableKey;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Enforces the usage limits of keys on this node. Each use comes from a block that the key's token has committed
+ * before, so all nodes together never exceed a limit. Thread-safe.
+ */
+public final class UsageBudget {
+    private static final Logger LOG = LoggerFactory.getLogger(UsageBudget.class);
+    private static final Duration EXPLANATION_INTERVAL = Duration.ofMinutes(1);
+
+    private record Counted(SlotId slot, ObjectHandle key, LimitedOperation operation) {}
+
+    private final TokenClient tokens;
+    private final String holder;
+    private final BiConsumer<Duration, Runnable> timer;
+    private final AtomicLong sequence = new AtomicLong();
+
+    /** The slots for which a refused stateful signature was logged within {@link #EXPLANATION_INTERVAL}. */
+    private final Set<SlotId> explained = ConcurrentHashMap.newKeySet();
+
+    /** Only keys that were used within {@link UsageAllowance#HOLD}, or whose token has not answered yet. */
+    private final Map<Counted, UsageAllowance> allowances = new ConcurrentHashMap<>();
+
+    /** @param holder see {@link io.craton.hsm.core.limit.UseBlock#holder} */
+    public UsageBudget(TokenClient tokens, String holder, BiConsumer<Duration, Runnable> timer) {
+        this.tokens = tokens;
+        this.holder = holder;
+        this.timer = timer;
+    }
+
+    /** The count of one call. It is taken only once, even if the node loses the key and computes the result again. */
+    final class Charge {
+        private final Call call;
+        private final SlotId slot;
+        private final ObjectHandle handle;
+        private final Operation operation;
+        private boolean isPaid;
+
+        private Charge(Call call, SlotId slot, ObjectHandle handle, Operation operation) {
+            this.call = call;
+            this.slot = slot;
+            this.handle = handle;
+            this.operation = operation;
+        }
+
+        /** May wait for the token, so call it without a crypto permit. Refused: KEY_EXHAUSTED. */
+        Outcome<Outcome.Unit> pay(EdgeObject key, OperationSpec use) {
+            if (isPaid || key.limits().isEmpty()) {
+                return Outcome.OK;
+            }
+            Optional<Operation> other = use.mechanism().alsoDoes(operation, use.parameters());
+            return count(key, operation)
+                    .flatMap(_ -> other.map(it -> count(key, it)).orElse(Outcome.OK));
+        }
+
+        private Outcome<Outcome.Unit> count(EdgeObject key, Operation countedAs) {
+            Optional<LimitedOperation> limited = LimitedOperation.of(countedAs).filter(key.limits()::restrict);
+            if (limited.isEmpty()) {
+                return Outcome.OK;
+            }
+            Outcome<Outcome.Unit> paid = take(call, new Counted(slot, handle, limited.get()), key);
+            isPaid = paid.isDone();
+            return paid;
+        }
+
+        /** The parameters of one computation. A stateful signature gets a new index each time. Call without a permit. */
+        Outcome<MechanismParameters> parameters(OperationSpec use, UsableKey key) {
+            return operation == Operation.SIGN && key.type().isStateful()
+                    ? takeIndex(call, slot, handle).map(MechanismParameters.Leaf::new)
+                    : Outcome.done(use.parameters());
+        }
+    }
+
+    Charge charge(Call call, SlotId slot, ObjectHandle key, Operation operation) {
+        return new Charge(call, slot, key, operation);
+    }
+
+    private Outcome<Outcome.Unit> take(Call call, Counted counted, EdgeObject key) {
+        UsageAllowance allowance = allowance(counted);
+        if (allowance.take(key)) {
+            return Outcome.OK;
+        }
+        while (!allowance.enter()) {
+            allowance = allowance(counted);
+        }
+        try {
+            return await(call, counted.slot(), allowance, key);
+        } finally {
+            allowance.leave();
+        }
+    }
+
+    /** If the key is dropped meanwhile, the caller discards the refusal and requests the key again. */
+    private Outcome<Outcome.Unit> await(Call call, SlotId slot, UsageAllowance allowance, EdgeObject key) {
+        while (key.isLive() && call.remainingNanos() > 0) {
+            Optional<CompletableFuture<TokenReply>> asked = allowance.takeOrAsk(key);
+            if (asked.isEmpty()) {
+                return Outcome.OK;
+            }
+            try {
+                TokenReply reply = tokens.awaitWithMajority(slot, asked.get(), call.deadlineNanos());
+                Optional<Fault> refusal =
+                        reply instanceof TokenReply.UsesReserved it ? it.refusal() : Optional.of(Fault.DEVICE_ERROR);
+                if (refusal.isPresent()) {
+                    return Outcome.refused(refusal.get());
+                }
+            } catch (TimeoutException | ExecutionException e) {
+                break;
+            }
+        }
+        return Outcome.refused(tokens.noAnswerFault(slot));
+    }
+
+    private UsageAllowance allowance(Counted counted) {
+        return allowances.computeIfAbsent(
+                counted,
+                _ -> new UsageAllowance(new HeldUses(counted.key(), counted.operation(), holder), new Host(counted)));
+    }
+
+    /**
+     * The index of a one-time key that was never handed out before and never will be again. Each index is committed on
+     * its own, so no node holds one that it could use twice. Call it without a crypto permit, for every computation.
+     *
+     * @return KEY_EXHAUSTED after the last index, and for ever after a restore; STATEFUL_SIGNING_OFF
+     */
+    Outcome<Long> takeIndex(Call call, SlotId slot, ObjectHandle key) {
+        return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.TakeIndex(key, replyTo))) {
+            case TokenReply.IndexTaken(long index) -> Outcome.done(index);
+            case TokenReply.Refusal(Fault fault) -> {
+                if (fault == Fault.STATEFUL_SIGNING_OFF && explained.add(slot)) {
+                    // An application sees only a return value.
+                    LOG.warn("slot {}: {}. {}", slot.value(), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
+                    timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
+                }
+                yield Outcome.refused(fault);
+            }
+            case TokenReply other -> throw SessionService.unexpected(other);
+        };
+    }
+
+    /** The current counters of a key with limits, from its token's leader. */
+    public Outcome<LimitStatus> status(Call call, SlotId slot, ObjectHandle key) {
+        return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.ReadLimits(key, replyTo))) {
+            case TokenReply.Limits(LimitStatus status) -> Outcome.done(status);
+            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
+            case TokenReply other -> throw SessionService.unexpected(other);
+        };
+    }
+
+    /** A request of this process also closes the block of an earlier process of this node, which then counts as used. */
+    public void recalled(EdgeMessage.RecallUses it) {
+        allowance(new Counted(it.slot(), it.key(), it.operation()))
+                .recall(it.block().holder().equals(holder) ? it.block().sequence() : Long.MAX_VALUE);
+    }
+
+    /** Gives up all blocks. Call when no more calls arrive. A block that is not returned counts as used. */
+    public CompletableFuture<?> release() {
+        return CompletableFuture.allOf(
+                allowances.values().stream().map(UsageAllowance::release).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private final class Host implements UsageAllowance.Host {
+        private final Counted counted;
+
+        Host(Counted counted) {
+            this.counted = counted;
+        }
+
+        @Override
+        public long nextSequence() {
+            return sequence.incrementAndGet();
+        }
+
+        @Override
+        public CompletionStage<TokenReply> send(BlockRequest request) {
+            return tokens.askUntilAnswered(counted.slot(), replyTo -> new TokenMessage.ReserveUses(request, replyTo));
+        }
+
+        @Override
+        public void later(Duration delay, Runnable task) {
+            timer.accept(delay, task);
+        }
+
+        @Override
+        public void retired(UsageAllowance allowance) {
+            allowances.remove(counted, allowance);
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package io.craton.hsm.actors.edge.session;
+
+import io.craton.hsm.actors.seal.SealContext;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.memory.Footprint;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.rules.Reading;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.engine.UsableKey;
+import io.craton.hsm.crypto.seal.KeyFingerprint;
+import io.craton.hsm.crypto.seal.Sealer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An object cached on this node: its attributes, its sealed key material and, after first use, the loaded key. After
+ * {@link #close}, results computed with it must not be returned. Thread-safe.
+ */
+public final class EdgeObject implements AutoCloseable {
+    private final Octets uid;
+    private final Attributes attributes;
+    private volatile Optional<Octets> sealedMaterial;
+    private final Sealer sealer;
+    private final byte[] context;
+    private final boolean needsPinPerUse;
+    private final KeyValidity validity;
+    private final List<ObjectHandle> originals;
+    private final boolean isAlwaysActive;
+    private final KeyLimits limits;
+    private final Footprint footprint;
+    private @Nullable Outcome<UsableKey> loaded;
+    private volatile @Nullable EncryptionAllowance allowance;
+    private volatile @Nullable Octets fingerprint;
+    private volatile @Nullable ObjectName name;
+    private volatile boolean live = true;
+
+    public EdgeObject(SlotId slot, Octets uid, Attributes attributes, Optional<Octets> sealedMaterial, Sealer sealer) {
+        this.uid = uid;
+        this.attributes = attributes;
+        this.sealedMaterial = sealedMaterial;
+        this.sealer = sealer;
+        this.context = SealContext.of(slot, uid, true);
+        this.needsPinPerUse = attributes.flag(AttributeType.ALWAYS_AUTHENTICATE);
+        this.validity = KeyValidity.of(attributes);
+        this.originals = KeyCopies.originals(attributes);
+        this.isAlwaysActive = validity.equals(KeyValidity.UNRESTRICTED) && originals.isEmpty();
+        this.limits = KeyLimits.of(attributes);
+        this.footprint = Footprint.of(attributes, sealedMaterial);
+    }
+
+    Octets uid() {
+        return uid;
+    }
+
+    public Attributes attributes() {
+        return attributes;
+    }
+
+    Footprint footprint() {
+        return footprint;
+    }
+
+    ObjectName name() {
+        ObjectName known = name;
+        if (known == null) {
+            known = ObjectName.of(attributes);
+            name = known;
+        }
+        return known;
+    }
+
+    /** The dates and the recorded state of this object alone; see {@link KeyStateGate}. */
+    KeyValidity validity() {
+        return validity;
+    }
+
+    /** The token keys that this key was copied from. */
+    List<ObjectHandle> originals() {
+        return originals;
+    }
+
+    /** Whether the object has no dates, no recorded state and no originals. */
+    boolean isAlwaysActive() {
+        return isAlwaysActive;
+    }
+
+    public KeyLimits limits() {
+        return limits;
+    }
+
+    public boolean isPrivate() {
+        return attributes.flag(AttributeType.PRIVATE);
+    }
+
+    /** Whether the key needs the user PIN for every use (CKA_ALWAYS_AUTHENTICATE); see {@code KeyLoans}. */
+    public boolean needsPinPerUse() {
+        return needsPinPerUse;
+    }
+
+    /**
+     * Whether this is a private object, a private key or a secret key. A node without a majority neither uses nor shows
+     * these.
+     */
+    public boolean needsMajority() {
+        return isPrivate()
+                || attributes.objectClass().map(ObjectClass::holdsKeyMaterial).orElse(true);
+    }
+
+    public boolean isLive() {
+        return live;
+    }
+
+    /** Whether this object is live and equals the leader's version. The key material of a uid never changes. */
+    boolean isAs(Octets otherUid, Attributes otherAttributes) {
+        return live && uid.equals(otherUid) && attributes.equals(otherAttributes);
+    }
+
+    /** A copy of the key material, which the caller closes. Empty if the object has none. */
+    public Optional<Secret> material() {
+        return sealedMaterial.map(blob -> sealer.openSecret(blob, context)
+                .orElseThrow(() -> new IllegalStateException("key material fails authentication")));
+    }
+
+    /** Reseals the key material under the active cluster key if a former key sealed it. The object stays usable. */
+    void sealAgain() {
+        Optional<Octets> former = sealedMaterial.filter(sealer::isFormer);
+        if (former.isPresent()) {
+            sealedMaterial = Optional.of(sealer.sealAgain(former.get(), context)
+                    .orElseThrow(() -> new IllegalStateException("key material fails authentication")));
+        }
+    }
+
+    /**
+     * This node's remaining AES-GCM encryptions for a secret key.
+     *
+     * @param byFingerprint looks up the allowance on first use
+     */
+    public EncryptionAllowance allowance(Function<Octets, EncryptionAllowance> byFingerprint) {
+        EncryptionAllowance known = allowance;
+        if (known == null) {
+            known = byFingerprint.apply(fingerprint());
+            allowance = known;
+        }
+        return known;
+    }
+
+    public boolean hasAllowance() {
+        return allowance != null;
+    }
+
+    /** The fingerprint of a secret key's value. */
+    public Octets fingerprint() {
+        Octets known = fingerprint;
+        if (known == null) {
+            try (Secret value = material().orElseThrow()) {
+                known = KeyFingerprint.of(value);
+            }
+            fingerprint = known;
+        }
+        return known;
+    }
+
+    /** The parsed key, loaded on first use. */
+    public synchronized Outcome<UsableKey> key(CryptoModule crypto) {
+        if (loaded == null) {
+            loaded = load(crypto);
+            if (!live && loaded instanceof Outcome.Done<UsableKey>(UsableKey key)) {
+                key.close();
+            }
+        }
+        return loaded;
+    }
+
+    private Outcome<UsableKey> load(CryptoModule crypto) {
+        Optional<ObjectClass> objectClass = attributes.objectClass().filter(ObjectClass::isKey);
+        Optional<KeyType> keyType = attributes.keyType();
+        if (objectClass.isEmpty() || keyType.isEmpty()) {
+            return Outcome.refused(Fault.KEY_HANDLE_INVALID);
+        }
+        Optional<Secret> material = material();
+        try {
+            return crypto.load(objectClass.get(), keyType.get(), attributes, material);
+        } finally {
+            material.ifPresent(Secret::close);
+        }
+    }
+
+    /** Drops the key. Running operations either fail or produce a result that their caller discards. */
+    @Override
+    public void close() {
+        live = false;
+        synchronized (this) {
+            if (loaded instanceof Outcome.Done<UsableKey>(UsableKey key)) {
+                key.close();
+            }
+        }
+    }
+
+    /** Whether applications can read the value of this secret key. */
+    public boolean isReadable() {
+        return ObjectRules.reading(attributes(), AttributeType.VALUE) == Reading.MATERIAL;
+    }
+}

@@ -1,0 +1,226 @@
+package io.craton.hsm.actors.edge.session;
+
+import io.craton.hsm.actors.memory.FootprintCharge;
+import io.craton.hsm.actors.memory.NodeMemory;
+import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.HeldLease;
+import io.craton.hsm.core.lease.HeldLease.Entries;
+import io.craton.hsm.core.lease.SearchCache;
+import io.craton.hsm.crypto.seal.Sealer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects and logins of one token that this node caches under its lease. They may be used only while the lease is
+ * valid, which is checked before each use and again before its result is returned. Reads take no lock.
+ */
+public final class EdgeToken {
+    /** Maximum cached states of originals per token. They are cleared when there are more. */
+    private static final int MAX_ORIGINALS = 8_192;
+
+    private final SlotId slot;
+    private final Sealer transit;
+    private final NodeMemory memory;
+    private final CachedObjects objects;
+
+    /**
+     * The applications that are logged in. Being logged out is not cached, because a login is confirmed without waiting
+     * for other nodes.
+     */
+    private final Map<ApplicationId, Role> logins = new ConcurrentHashMap<>();
+
+    /** The recorded states of the keys that copies were made from. */
+    private final Map<ObjectHandle, KeyStateGate.Original> originals = new ConcurrentHashMap<>();
+
+    private final SearchCache searches;
+
+    private volatile HeldLease lease = HeldLease.none(System.nanoTime());
+
+    /** The grant number of the last accepted renewal. Guarded by this. */
+    private long grant;
+
+    /** Once set, nothing is cached and no grant is accepted. Guarded by this. */
+    private boolean closed;
+
+    private volatile long settledStamp;
+
+    /** Identifies a grant to the leader that issued it. */
+    public record Grant(long term, long number) {}
+
+    public EdgeToken(SlotId slot, Sealer transit, NodeMemory memory) {
+        this.slot = slot;
+        this.transit = transit;
+        this.memory = memory;
+        this.objects = new CachedObjects(owner -> memory.forCachedObjects(owner, slot));
+        this.searches = new SearchCache(System.nanoTime(), memory.forSearches(slot)::tryResize);
+    }
+
+    /** A new charge for a session or an operation of the application on this token. */
+    FootprintCharge newCharge(ApplicationId application) {
+        return memory.forSession(application.owner(), slot);
+    }
+
+    public SlotId slot() {
+        return slot;
+    }
+
+    /** The cached searches, which have a lease of their own. */
+    public SearchCache searches() {
+        return searches;
+    }
+
+    public long stamp() {
+        return lease.stamp();
+    }
+
+    public boolean isLeased() {
+        return lease.isValidAt(System.nanoTime());
+    }
+
+    /** The object, if this node may use it for {@code application} now. */
+    @Nullable
+    EdgeObject usable(ObjectHandle handle, ApplicationId application) {
+        EdgeObject object = objects.get(handle);
+        return object != null && mayUse(object, application) ? object : null;
+    }
+
+    /** Whether {@code application} may (still) use the object and receive a result computed with it. */
+    boolean mayUse(EdgeObject object, ApplicationId application) {
+        return object.isLive() && isLeased() && (!object.isPrivate() || isUser(application));
+    }
+
+    /** The application's role, if this node knows it for certain. Empty if the leader must be asked. */
+    Optional<Role> login(ApplicationId application) {
+        return isLeased() ? Optional.ofNullable(logins.get(application)) : Optional.empty();
+    }
+
+    private boolean isUser(ApplicationId application) {
+        return logins.get(application) == Role.USER;
+    }
+
+    /** Applies a renewal that was requested at {@code askedNanos}. */
+    public synchronized void renewed(TokenReply.Renewed reply, long askedNanos) {
+        HeldLease before = lease;
+        granted(reply.term(), reply.stamp(), askedNanos);
+        if (lease != before) {
+            grant = reply.grant();
+        }
+    }
+
+    private void granted(long term, long stamp, long askedNanos) {
+        if (!closed) {
+            apply(lease.granted(term, stamp, askedNanos), List.of(), List.of());
+        }
+    }
+
+    /** Drops everything and ends the lease. Returns the grant to release at the leader. */
+    public synchronized Grant giveBack() {
+        Grant latest = new Grant(lease.term(), grant);
+        apply(lease.givenBack(System.nanoTime()), List.of(), List.of());
+        searches.clear();
+        return latest;
+    }
+
+    /** Records that all revocations up to {@code stamp} have taken effect everywhere. */
+    public synchronized void settled(long stamp) {
+        settledStamp = Math.max(settledStamp, stamp);
+    }
+
+    public long settledStamp() {
+        return settledStamp;
+    }
+
+    /**
+     * Caches an object and applies its grant, if any. The object is kept only if nothing was revoked since the leader
+     * read it.
+     */
+    synchronized void store(ApplicationId application, TokenReply.LeasedObject reply, long askedNanos) {
+        if (reply.granted()) {
+            granted(reply.term(), reply.stamp(), askedNanos);
+        }
+        if (!lease.covers(reply.term(), reply.stamp())) {
+            return;
+        }
+        keepLogin(application, reply.login());
+        EdgeObject known = objects.get(reply.object());
+        if (known != null && known.isAs(reply.uid(), reply.attributes())) {
+            // The same key under a new lease: running operations continue.
+            return;
+        }
+        EdgeObject object = new EdgeObject(slot, reply.uid(), reply.attributes(), reply.material(), transit);
+        objects.put(application.owner(), reply.object(), object);
+    }
+
+    /** The recorded state of a key, if this node knows it for certain. */
+    KeyStateGate.@Nullable Original original(ObjectHandle key) {
+        // The lease is checked first: a new lease is set only after the entries that it does not cover are dropped.
+        return isLeased() ? originals.get(key) : null;
+    }
+
+    /** Caches the recorded state of a key, in the same way as an object. */
+    synchronized void store(TokenReply.LeasedKeyState reply, long askedNanos) {
+        granted(reply.term(), reply.stamp(), askedNanos);
+        if (lease.covers(reply.term(), reply.stamp())) {
+            if (originals.size() >= MAX_ORIGINALS) {
+                originals.clear();
+            }
+            originals.put(reply.key(), new KeyStateGate.Original(reply.validity(), reply.isLimited()));
+        }
+    }
+
+    /** Caches the login that the leader reports for a session. */
+    synchronized void store(ApplicationId application, TokenReply.SessionFacts reply) {
+        if (lease.covers(reply.term(), reply.stamp())) {
+            keepLogin(application, reply.login());
+        }
+    }
+
+    private void keepLogin(ApplicationId application, Optional<Role> login) {
+        login.ifPresent(role -> logins.put(application, role));
+    }
+
+    /**
+     * Drops the revoked entries, after which the revocation may be confirmed. Returns false if it was already known.
+     */
+    public synchronized boolean revoked(EdgeMessage.Revoke message) {
+        HeldLease before = lease;
+        apply(
+                before.revoked(message.term(), message.fromStamp(), message.toStamp()),
+                message.objects(),
+                message.applications());
+        return lease != before;
+    }
+
+    private void apply(
+            HeldLease.Revision revision, List<ObjectHandle> namedObjects, List<ApplicationId> namedApplications) {
+        if (revision.entries() == Entries.DROP_ALL) {
+            objects.clear();
+            logins.clear();
+            originals.clear();
+        } else if (revision.entries() == Entries.DROP_NAMED) {
+            namedApplications.forEach(logins::remove);
+            namedObjects.forEach(originals::remove);
+            namedObjects.forEach(objects::remove);
+        }
+        lease = revision.lease();
+    }
+
+    /** Reseals cached objects after the cluster key changes. The leader may have sealed them long ago. */
+    public void sealAgain() {
+        objects.all().forEach(EdgeObject::sealAgain);
+    }
+
+    /** Drops everything permanently, because this node is stopping. */
+    public synchronized void close() {
+        giveBack();
+        closed = true;
+    }
+}

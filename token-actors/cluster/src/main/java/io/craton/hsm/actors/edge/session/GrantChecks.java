@@ -1,0 +1,226 @@
+package io.craton.hsm.actors.edge.session;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.RelatedObjects;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Outcome.Unit;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Applies the grants of the calling application to token objects (docs/concepts/access.md). Session objects belong to
+ * the application and need no grant. Nothing is cached here, so a changed policy applies to the next call. Thread-safe.
+ */
+public final class GrantChecks {
+    /** A search with more results is filtered by the leader, so that this node does not fetch them all. */
+    public static final int MAX_FILTERED_HERE = 8;
+
+    /** The attributes by which programs look for their keys. */
+    private static final List<AttributeType> NAMES = List.of(AttributeType.LABEL, AttributeType.ID);
+
+    /** Reads a token object under a lease, whatever the grants. */
+    interface ObjectSource {
+        Outcome<Attributes> read(Call call, EdgeSession session, ObjectHandle handle);
+    }
+
+    private final ObjectSource source;
+    private final TokenSearch search;
+    private final SessionService sessions;
+    private final ReplicaObjects replica;
+
+    GrantChecks(ObjectSource source, TokenSearch search, SessionService sessions, ReplicaObjects replica) {
+        this.source = source;
+        this.search = search;
+        this.sessions = sessions;
+        this.replica = replica;
+    }
+
+    /** Whether the object exists for the application. */
+    Outcome<Boolean> isVisible(Call call, EdgeSession session, Attributes object) {
+        return call.access().policy().selects(slot(session), object)
+                ? Outcome.done(true)
+                : mayUse(call, session, object);
+    }
+
+    /** Whether the application may use the object. An object that a grant selects needs no request. */
+    Outcome<Boolean> mayUse(Call call, EdgeSession session, Attributes object) {
+        AccessPolicy policy = call.access().policy();
+        SlotId slot = slot(session);
+        if (policy.permits(Right.USE, slot, object) || RelatedObjects.isGrantedIssuer(policy, slot, object)) {
+            return Outcome.done(true);
+        }
+        Outcome<Boolean> related = isRelated(call, session, Right.USE, object);
+        return related.equals(Outcome.refused(Fault.NO_MAJORITY))
+                ? replica.of(call, slot).map(all -> RelatedObjects.comesWithUsableKey(policy, slot, object, among(all)))
+                : related;
+    }
+
+    /** Searches the objects of the replica, which are used without a majority. */
+    public static Function<Attributes, Stream<Attributes>> among(Map<ObjectHandle, EdgeObject> replica) {
+        return wanted -> replica.values().stream().map(EdgeObject::attributes).filter(other -> other.matches(wanted));
+    }
+
+    private Outcome<Boolean> isRelated(Call call, EdgeSession session, Right right, Attributes object) {
+        return RelatedObjects.search(object)
+                .map(wanted -> search.find(call, session, wanted, FoundObjects.START, RelatedObjects.MAX_WITH_SAME_ID)
+                        .flatMap(handles -> read(call, session, handles))
+                        .map(sameId ->
+                                RelatedObjects.hasGrantedKey(call.access().policy(), right, slot(session), sameId)))
+                .orElseGet(() -> Outcome.done(false));
+    }
+
+    /** Skips objects that were destroyed since they were found. */
+    private Outcome<List<Attributes>> read(Call call, EdgeSession session, List<ObjectHandle> handles) {
+        List<Attributes> objects = new ArrayList<>();
+        for (ObjectHandle handle : handles) {
+            switch (source.read(call, session, handle)) {
+                case Outcome.Done<Attributes>(Attributes object) -> objects.add(object);
+                case Outcome.Refused<Attributes>(Fault fault) -> {
+                    if (fault != Fault.OBJECT_HANDLE_INVALID) {
+                        return Outcome.refused(fault);
+                    }
+                }
+            }
+        }
+        return Outcome.done(objects);
+    }
+
+    /** Like {@link TokenSearch#find}, without the objects that the application may not see. */
+    public Outcome<List<ObjectHandle>> find(
+            Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        if (call.access().policy().seesAllObjects(slot(session))) {
+            return search.find(call, session, wanted, after, limit);
+        }
+        if (!after.equals(FoundObjects.START)) {
+            return search.findGranted(call, session, wanted, after, limit);
+        }
+        // The search cache and the key lease answer a repeated search with few results.
+        return search.find(call, session, wanted, after, MAX_FILTERED_HERE + 1)
+                .flatMap(all -> all.size() > MAX_FILTERED_HERE
+                        ? search.findGranted(call, session, wanted, after, limit)
+                        : visible(call, session, all).map(seen -> seen.subList(0, Math.min(limit, seen.size()))));
+    }
+
+    private Outcome<List<ObjectHandle>> visible(Call call, EdgeSession session, List<ObjectHandle> handles) {
+        List<ObjectHandle> seen = new ArrayList<>();
+        for (ObjectHandle handle : handles) {
+            Outcome<Boolean> isSeen =
+                    source.read(call, session, handle).flatMap(object -> isVisible(call, session, object));
+            if (isSeen instanceof Outcome.Refused<Boolean>(Fault fault) && fault != Fault.OBJECT_HANDLE_INVALID) {
+                return Outcome.refused(fault);
+            }
+            if (isSeen.equals(Outcome.done(true))) {
+                seen.add(handle);
+            }
+        }
+        return Outcome.done(seen);
+    }
+
+    public Outcome<Unit> checkCreate(Call call, EdgeSession session, Attributes object) {
+        if (!object.flag(AttributeType.TOKEN)) {
+            return Outcome.OK;
+        }
+        return require(call, slot(session), Right.CREATE, object, Denial.CREATE_NOT_GRANTED)
+                .flatMap(_ -> checkNames(call, session, Attributes.NONE, object));
+    }
+
+    /** A copy of a secret or private key outlives the grant on its source, so using the source is not enough. */
+    public Outcome<Unit> checkCopy(Call call, EdgeSession session, Attributes original) {
+        if (!original.flag(AttributeType.TOKEN)) {
+            return Outcome.OK;
+        }
+        if (!mayCopyFreely(original) && !call.access().policy().permits(Right.CREATE, slot(session), original)) {
+            return call.access().deny(Denial.CREATE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+        }
+        return mayUse(call, session, original)
+                .flatMap(may -> may ? Outcome.OK : call.access().deny(Denial.USE_NOT_GRANTED, Fault.ACTION_PROHIBITED));
+    }
+
+    private static boolean mayCopyFreely(Attributes object) {
+        return object.objectClass().filter(ObjectClass::holdsKeyMaterial).isEmpty();
+    }
+
+    /**
+     * A change can take a key from its users like a destruction, and give it to others like a creation. It must not
+     * make a key usable that the application could not use before, not even together with a concurrent change.
+     */
+    public Outcome<Unit> checkChange(Call call, EdgeSession session, Attributes before, Attributes after) {
+        AccessPolicy policy = call.access().policy();
+        SlotId slot = slot(session);
+        boolean isGranted = policy.permits(Right.DESTROY, slot, before)
+                && policy.permits(Right.CREATE, slot, before)
+                && policy.permits(Right.CREATE, slot, after)
+                && (policy.permits(Right.USE, slot, before) || !policy.bringsCloserTo(Right.USE, slot, before, after));
+        return isGranted
+                ? checkNames(call, session, before, after)
+                : call.access().deny(Denial.CHANGE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+    }
+
+    public static Outcome<Unit> require(Call call, SlotId slot, Right right, Attributes object, Denial reason) {
+        return call.access().policy().permits(right, slot, object)
+                ? Outcome.OK
+                : call.access().deny(reason, Fault.ACTION_PROHIBITED);
+    }
+
+    /** Refuses a new label or ID that a foreign object has, because its users could then find the wrong object. */
+    private Outcome<Unit> checkNames(Call call, EdgeSession session, Attributes before, Attributes after) {
+        Outcome<Unit> outcome = Outcome.OK;
+        for (AttributeType type : NAMES) {
+            Optional<Octets> name = after.bytes(type).filter(value -> !value.isEmpty());
+            if (name.isPresent() && !name.equals(before.bytes(type))) {
+                Attributes wanted = Attributes.builder().put(type, name.get()).build();
+                outcome = outcome.flatMap(_ -> checkName(call, session, wanted));
+            }
+        }
+        return outcome;
+    }
+
+    private Outcome<Unit> checkName(Call call, EdgeSession session, Attributes name) {
+        if (call.access().policy().permits(Right.CREATE, slot(session), name)) {
+            // The grant selects by this name alone, so it covers every object that has it.
+            return Outcome.OK;
+        }
+        // Without the login, the search would miss private objects.
+        return sessions.login(call, session)
+                .flatMap(login -> login.equals(Optional.of(Role.USER))
+                        ? search.find(call, session, name, FoundObjects.START, RelatedObjects.MAX_WITH_SAME_ID + 1)
+                        : Outcome.refused(Fault.USER_NOT_LOGGED_IN))
+                .flatMap(handles -> handles.size() > RelatedObjects.MAX_WITH_SAME_ID
+                        ? Outcome.done(false)
+                        : read(call, session, handles).flatMap(others -> areOwn(call, session, others)))
+                .flatMap(own -> own ? Outcome.OK : call.access().deny(Denial.NAME_IN_USE, Fault.ACTION_PROHIBITED));
+    }
+
+    /** Whether the application could have created each of these objects, or the key that it belongs to. */
+    private Outcome<Boolean> areOwn(Call call, EdgeSession session, List<Attributes> objects) {
+        for (Attributes object : objects) {
+            if (!call.access().policy().permits(Right.CREATE, slot(session), object)) {
+                Outcome<Boolean> related = isRelated(call, session, Right.CREATE, object);
+                if (!related.equals(Outcome.done(true))) {
+                    return related;
+                }
+            }
+        }
+        return Outcome.done(true);
+    }
+
+    private static SlotId slot(EdgeSession session) {
+        return session.handle().slot();
+    }
+}

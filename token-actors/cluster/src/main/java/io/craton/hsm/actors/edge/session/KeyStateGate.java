@@ -1,0 +1,220 @@
+package io.craton.hsm.actors.edge.session;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.time.ClusterTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides whether the state of a key allows a use. The recorded state arrives with the leased object, so a change of
+ * state is revoked like any other change of the object. The states of the originals of a copy are leased separately.
+ * Thread-safe.
+ */
+public final class KeyStateGate {
+    /** A node that has just started needs one round trip to learn the cluster time, and repeats a failed one. */
+    private static final Duration START_WAIT = Duration.ofSeconds(2);
+
+    private static final Duration START_POLL = Duration.ofMillis(20);
+
+    /** What a copy needs to know about a key that it descends from. */
+    record Original(KeyValidity validity, boolean isLimited) {}
+
+    private final TokenClient tokens;
+    private final List<EdgeToken> leases;
+    private final ClusterTime time;
+    private final String self;
+
+    /** @param leases by slot */
+    public KeyStateGate(TokenClient tokens, List<EdgeToken> leases, ClusterTime time, String self) {
+        this.tokens = tokens;
+        this.leases = leases;
+        this.time = time;
+        this.self = self;
+    }
+
+    /** Refused: KEY_FUNCTION_NOT_PERMITTED; NO_MAJORITY if this node cannot know the state. */
+    public Outcome<Outcome.Unit> permits(
+            Call call, SlotId slot, EdgeObject key, Operation operation, OperationSpec use) {
+        if (key.isAlwaysActive()) {
+            return Outcome.OK;
+        }
+        return withoutLimitedOriginal(call, slot, key, KeyRule.ORIGINAL_HAS_USAGE_LIMITS)
+                .flatMap(_ -> validity(call, slot, key))
+                .flatMap(validity -> {
+                    long now = time.millis();
+                    call.rules().noteState(validity.stateAt(now));
+                    return call.rules().enforce(validity.checkUse(operation, use.mechanism(), use.parameters(), now));
+                });
+    }
+
+    /** Checks a copy of a key, or a change of a session key. Refused: ATTRIBUTE_READ_ONLY. */
+    public Outcome<Attributes> mayBecome(Call call, SlotId slot, EdgeObject key, Attributes after) {
+        if (!LimitedOperation.anyGained(key.attributes(), after)) {
+            return Outcome.done(after);
+        }
+        return validity(call, slot, key)
+                .flatMap(validity -> call.rules().enforce(validity.checkChange(key.attributes(), after, time.millis())))
+                .map(_ -> after);
+    }
+
+    /** A wrapped key could be unwrapped without its state, so only an active key may leave the token. */
+    public Outcome<Outcome.Unit> mayLeave(Call call, SlotId slot, EdgeObject key) {
+        return withoutLimitedOriginal(call, slot, key, KeyRule.KEY_HAS_USAGE_LIMITS)
+                .flatMap(_ -> state(call, slot, key))
+                .flatMap(state -> {
+                    call.rules().noteState(state);
+                    return call.rules()
+                            .enforce(
+                                    state == KeyState.ACTIVE
+                                            ? Optional.empty()
+                                            : Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE));
+                });
+    }
+
+    /** The uses of a copy would not count against the limits that its original got later. */
+    private Outcome<Outcome.Unit> withoutLimitedOriginal(Call call, SlotId slot, EdgeObject key, KeyRule rule) {
+        Outcome<Outcome.Unit> all = Outcome.OK;
+        for (ObjectHandle original : key.originals()) {
+            all = all.flatMap(_ -> original(call, slot, original))
+                    .flatMap(it -> call.rules().enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
+        }
+        return all;
+    }
+
+    public Outcome<KeyState> state(Call call, SlotId slot, EdgeObject key) {
+        return validity(call, slot, key).map(validity -> validity.stateAt(time.millis()));
+    }
+
+    /** The attributes of the object, with the recorded states of its originals. */
+    public Outcome<Attributes> attributes(Call call, SlotId slot, EdgeObject object) {
+        Outcome<Attributes> all = Outcome.done(object.attributes());
+        for (ObjectHandle original : object.originals()) {
+            all = all.flatMap(known ->
+                    original(call, slot, original).map(it -> it.validity().addedTo(known)));
+        }
+        return all;
+    }
+
+    /** Lets the token record that the value of a key is about to be put into another object, for its statements. */
+    public Outcome<Outcome.Unit> announceCopy(Call call, SlotId slot, ObjectHandle handle, Attributes key) {
+        if (handle.isSessionObject() || !holdsKeyMaterial(key)) {
+            return Outcome.OK;
+        }
+        TokenReply reply =
+                tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.Duplicate(handle, false, replyTo));
+        return reply instanceof TokenReply.Refusal(Fault fault) ? Outcome.refused(fault) : Outcome.OK;
+    }
+
+    private static boolean holdsKeyMaterial(Attributes object) {
+        return object.objectClass().filter(ObjectClass::holdsKeyMaterial).isPresent();
+    }
+
+    /**
+     * The attributes to store for a copy. A copy of a session key inherits the originals of that key. If there are none,
+     * a token copy gets an empty list of them, which still shows that it is a copy.
+     */
+    public Outcome<Attributes> copied(ObjectHandle source, Attributes copy) {
+        if (source.isSessionObject()
+                && copy.flag(AttributeType.TOKEN)
+                && holdsKeyMaterial(copy)
+                && !copy.has(AttributeType.VENDOR_COPY_OF)) {
+            return Outcome.done(copy.toBuilder()
+                    .put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY)
+                    .build());
+        }
+        boolean isTokenKey = !source.isSessionObject()
+                && copy.objectClass().filter(ObjectClass::isKey).isPresent();
+        return isTokenKey ? KeyCopies.linked(copy, source) : Outcome.done(copy);
+    }
+
+    private Outcome<KeyValidity> validity(Call call, SlotId slot, EdgeObject key) {
+        Outcome<KeyValidity> all = Outcome.done(key.validity());
+        for (ObjectHandle original : key.originals()) {
+            all = all.flatMap(known -> original(call, slot, original).map(it -> known.and(it.validity())));
+        }
+        return all.flatMap(known -> !known.dependsOnTime() || await(call, time::isAgreed)
+                ? Outcome.done(known)
+                : Outcome.refused(Fault.NO_MAJORITY));
+    }
+
+    private static boolean await(Call call, BooleanSupplier isKnown) {
+        for (long polls = 0; !isKnown.getAsBoolean(); polls++) {
+            if (polls == START_WAIT.dividedBy(START_POLL) || call.remainingNanos() == 0) {
+                return false;
+            }
+            LockSupport.parkNanos(START_POLL.toNanos());
+        }
+        return true;
+    }
+
+    private Outcome<Original> original(Call call, SlotId slot, ObjectHandle key) {
+        EdgeToken token = leases.get(slot.value());
+        while (true) {
+            Original known = token.original(key);
+            if (known != null) {
+                return Outcome.done(known);
+            }
+            if (call.remainingNanos() == 0) {
+                return Outcome.refused(Fault.DEVICE_ERROR);
+            }
+            long asked = System.nanoTime();
+            switch (tokens.ask(
+                    slot,
+                    call.deadlineNanos(),
+                    replyTo -> new TokenMessage.LeaseKeyState(key, self, token.stamp(), replyTo))) {
+                case TokenReply.LeasedKeyState leased -> token.store(leased, asked);
+                case TokenReply.Refusal(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case TokenReply other -> throw SessionService.unexpected(other);
+            }
+        }
+    }
+
+    /**
+     * Makes the validity of a resolved copy depend on the states of its originals, so that a result is discarded if one
+     * of them changes meanwhile.
+     */
+    Outcome<ObjectResolver.Resolved> following(Call call, SlotId slot, ObjectResolver.Resolved copy) {
+        Outcome<ObjectResolver.Resolved> all = Outcome.done(copy);
+        for (ObjectHandle key : copy.object().originals()) {
+            all = all.flatMap(inner -> original(call, slot, key)
+                    .map(seen -> new ResolvedCopy(inner, leases.get(slot.value()), key, seen)));
+        }
+        return all;
+    }
+
+    private record ResolvedCopy(ObjectResolver.Resolved copy, EdgeToken token, ObjectHandle original, Original seen)
+            implements ObjectResolver.Resolved {
+        @Override
+        public EdgeObject object() {
+            return copy.object();
+        }
+
+        @Override
+        public boolean isValid() {
+            return copy.isValid() && seen.equals(token.original(original));
+        }
+    }
+}

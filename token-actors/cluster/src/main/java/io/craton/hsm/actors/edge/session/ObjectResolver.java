@@ -1,0 +1,330 @@
+package io.craton.hsm.actors.edge.session;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.Attributes;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves a session's object handles, under a lease for token objects, and checks afterwards whether a result computed
+ * with the object may be returned. Thread-safe.
+ */
+public final class ObjectResolver {
+    /** An object that a session may use, and a check of whether it still may. */
+    public interface Resolved {
+        EdgeObject object();
+
+        /** Whether a result computed with the object may be returned now. */
+        boolean isValid();
+    }
+
+    private record ResolvedTokenObject(EdgeObject object, EdgeToken token, EdgeSession session) implements Resolved {
+        @Override
+        public boolean isValid() {
+            return token.mayUse(object, session.application());
+        }
+    }
+
+    /** Without a majority, this node would not learn that an operator has closed the session. */
+    private record ResolvedSessionObject(EdgeObject object, EdgeSession owner, TokenClient tokens) implements Resolved {
+        @Override
+        public boolean isValid() {
+            return object.isLive() && owner.isOpen() && !isDenied();
+        }
+
+        boolean isDenied() {
+            return object.needsMajority()
+                    && tokens.isWithoutMajority(owner.handle().slot());
+        }
+    }
+
+    /** An object from the local replica, used while there is no majority. */
+    private record ResolvedReplicaObject(EdgeObject object, ReplicaObjects replica, SlotId slot) implements Resolved {
+        @Override
+        public boolean isValid() {
+            return object.isLive() && replica.mayAnswer(slot);
+        }
+    }
+
+    /** Built-in objects are always valid. */
+    private record ResolvedBuiltInObject(EdgeObject object) implements Resolved {
+        @Override
+        public boolean isValid() {
+            return true;
+        }
+    }
+
+    private final TokenClient tokens;
+    private final SessionRegistry registry;
+    private final SessionService sessions;
+    private final ReplicaObjects replica;
+    private final BuiltInObjects builtIn;
+    private final ApprovedKeyFilter keys;
+    private final GrantChecks grants;
+    private final KeyStateGate states;
+    private final String self;
+
+    public ObjectResolver(
+            TokenClient tokens,
+            SessionRegistry registry,
+            SessionService sessions,
+            ReplicaObjects replica,
+            BuiltInObjects builtIn,
+            ApprovedKeyFilter keys,
+            TokenSearch search,
+            KeyStateGate states,
+            String self) {
+        this.states = states;
+        this.tokens = tokens;
+        this.registry = registry;
+        this.sessions = sessions;
+        this.replica = replica;
+        this.builtIn = builtIn;
+        this.keys = keys;
+        this.grants = new GrantChecks(this::attributesOf, search, sessions, replica);
+        this.self = self;
+    }
+
+    public KeyStateGate states() {
+        return states;
+    }
+
+    public GrantChecks grants() {
+        return grants;
+    }
+
+    private Outcome<Attributes> attributesOf(Call call, EdgeSession session, ObjectHandle handle) {
+        return tokenObject(call, session, handle)
+                .map(resolved -> resolved.object().attributes());
+    }
+
+    /** The object {@code handle}, as {@code session} may see it. Refused: SESSION_HANDLE_INVALID, OBJECT_HANDLE_INVALID. */
+    public Outcome<Resolved> open(Call call, SessionHandle session, ObjectHandle handle) {
+        return switch (registry.session(call, session)) {
+            case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
+            case Outcome.Done<EdgeSession>(EdgeSession here) -> open(call, here, handle);
+        };
+    }
+
+    public Outcome<Resolved> open(Call call, EdgeSession session, ObjectHandle handle) {
+        if (!handle.isWellFormed()) {
+            return Outcome.refused(Fault.OBJECT_HANDLE_INVALID);
+        }
+        if (handle.isBuiltIn()) {
+            return builtIn.object(handle)
+                    .<Outcome<Resolved>>map(object -> Outcome.done(new ResolvedBuiltInObject(object)))
+                    .orElseGet(() -> Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
+        }
+        Outcome<Resolved> opened =
+                handle.isSessionObject() ? sessionObject(call, session, handle) : tokenObject(call, session, handle);
+        if (opened instanceof Outcome.Done<Resolved>(Resolved resolved)) {
+            call.names().note(handle, resolved.object().name());
+            if (!handle.isSessionObject()
+                    && !call.access().policy().seesAllObjects(session.handle().slot())) {
+                return grants.isVisible(call, session, resolved.object().attributes())
+                        .flatMap(isVisible -> isVisible ? opened : hidden(call, session));
+            }
+        }
+        return opened;
+    }
+
+    /** An object that is not granted gets the same answer as one that does not exist. */
+    private Outcome<Resolved> hidden(Call call, EdgeSession session) {
+        return tokens.isWithoutMajority(session.handle().slot())
+                ? Outcome.refused(Fault.NO_MAJORITY)
+                : call.access().deny(Denial.OBJECT_NOT_GRANTED, Fault.OBJECT_HANDLE_INVALID);
+    }
+
+    /** Whether the application's grants allow using an object that it has opened, or reading its secret values. */
+    public Outcome<Boolean> mayUse(Call call, EdgeSession session, ObjectHandle handle, EdgeObject object) {
+        return handle.isSessionObject() || handle.isBuiltIn()
+                ? Outcome.done(true)
+                : grants.mayUse(call, session, object.attributes());
+    }
+
+    /**
+     * Like {@link #open}, for a key that is about to be used. An unknown handle gives KEY_HANDLE_INVALID (PKCS#11 3.2,
+     * section 5.1.6), and a key that approved mode or the grants do not allow gives KEY_FUNCTION_NOT_PERMITTED.
+     */
+    public Outcome<Resolved> openKey(Call call, SessionHandle session, ObjectHandle handle) {
+        return switch (registry.session(call, session)) {
+            case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
+            case Outcome.Done<EdgeSession>(EdgeSession here) -> openKey(call, here, handle);
+        };
+    }
+
+    public Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle) {
+        Outcome<Resolved> opened = withOriginals(call, session, asKey(open(call, session, handle)));
+        if (call.access().policy().isUnrestricted(session.handle().slot())) {
+            return opened;
+        }
+        return opened.flatMap(resolved -> mayUse(call, session, handle, resolved.object()))
+                .flatMap(may ->
+                        may ? opened : call.access().deny(Denial.USE_NOT_GRANTED, Fault.KEY_FUNCTION_NOT_PERMITTED));
+    }
+
+    /**
+     * Applies {@code work} to a key. If the node loses the key meanwhile, for example because its lease expires, the
+     * result is discarded and the key is requested again.
+     */
+    public <T> Outcome<T> withKey(
+            Call call, SessionHandle session, ObjectHandle handle, Function<Resolved, Outcome<T>> work) {
+        while (true) {
+            switch (openKey(call, session, handle)) {
+                case Outcome.Refused<Resolved>(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case Outcome.Done<Resolved>(Resolved resolved) -> {
+                    Outcome<T> result = work.apply(resolved);
+                    if (resolved.isValid()) {
+                        return result;
+                    }
+                }
+            }
+            if (call.remainingNanos() == 0) {
+                return Outcome.refused(Fault.DEVICE_ERROR);
+            }
+        }
+    }
+
+    private Outcome<Resolved> withOriginals(Call call, EdgeSession session, Outcome<Resolved> opened) {
+        return opened instanceof Outcome.Done<Resolved>(Resolved key)
+                        && !key.object().isAlwaysActive()
+                ? states.following(call, session.handle().slot(), key)
+                : opened;
+    }
+
+    private Outcome<Resolved> asKey(Outcome<Resolved> opened) {
+        return switch (opened) {
+            case Outcome.Refused<Resolved>(Fault fault) ->
+                Outcome.refused(fault == Fault.OBJECT_HANDLE_INVALID ? Fault.KEY_HANDLE_INVALID : fault);
+            case Outcome.Done<Resolved>(Resolved resolved) ->
+                mayUseValue(resolved.object()) ? opened : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+        };
+    }
+
+    /** Whether this node may use the key's value in any way, including returning it to a caller. */
+    public boolean mayUseValue(EdgeObject object) {
+        return keys.has(object.attributes());
+    }
+
+    private Outcome<Resolved> tokenObject(Call call, EdgeSession session, ObjectHandle handle) {
+        EdgeToken token = session.token();
+        boolean needsLease = !token.isLeased();
+        while (true) {
+            EdgeObject known = token.usable(handle, call.application());
+            if (known != null) {
+                return Outcome.done(new ResolvedTokenObject(known, token, session));
+            }
+            Fault fault = fetch(call, session, handle, needsLease);
+            if (fault != null) {
+                return fault == Fault.NO_MAJORITY
+                        ? replicaObject(call, session.handle().slot(), handle)
+                        : Outcome.refused(fault);
+            }
+            // The object did not match our lease (a new leader, or a revocation in progress), so request a new lease.
+            needsLease = true;
+            if (call.remainingNanos() == 0) {
+                return Outcome.refused(Fault.DEVICE_ERROR);
+            }
+        }
+    }
+
+    /** Requests the object, and a lease if needed, from the leader. Returns the fault, or null on success. */
+    private @Nullable Fault fetch(Call call, EdgeSession session, ObjectHandle handle, boolean needsLease) {
+        SlotId slot = session.handle().slot();
+        EdgeToken token = session.token();
+        long asked = System.nanoTime();
+        TokenReply reply = tokens.ask(
+                slot,
+                call.deadlineNanos(),
+                replyTo -> new TokenMessage.LeaseObject(
+                        call.application(), session.handle(), handle, self, needsLease, token.stamp(), replyTo));
+        return switch (reply) {
+            case TokenReply.LeasedObject leased -> {
+                token.store(call.application(), leased, asked);
+                yield null;
+            }
+            case TokenReply.Refusal(Fault fault) -> fault;
+            case TokenReply other -> throw SessionService.unexpected(other);
+        };
+    }
+
+    /** An object that is not in the replica may be private or new, so it is not reported as missing. */
+    private Outcome<Resolved> replicaObject(Call call, SlotId slot, ObjectHandle handle) {
+        return replica.of(call, slot).flatMap(objects -> {
+            EdgeObject object = objects.get(handle);
+            return object == null
+                    ? Outcome.refused(Fault.NO_MAJORITY)
+                    : Outcome.done(new ResolvedReplicaObject(object, replica, slot));
+        });
+    }
+
+    /** Tries one copy of the owner after another. {@link SessionRegistry#awaitCommit} ends this at the deadline. */
+    private Outcome<Resolved> sessionObject(Call call, EdgeSession session, ObjectHandle handle) {
+        while (true) {
+            switch (readyOwner(call, session, handle)) {
+                case Outcome.Refused<EdgeSession>(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case Outcome.Done<EdgeSession>(EdgeSession owner) -> {
+                    Optional<Outcome<Resolved>> answer = certainObject(call, owner, handle);
+                    if (answer.isPresent()) {
+                        return answer.get();
+                    }
+                }
+            }
+        }
+    }
+
+    private Outcome<EdgeSession> readyOwner(Call call, EdgeSession session, ObjectHandle handle) {
+        Outcome<EdgeSession> found = registry.owner(call, session.handle().slot(), handle);
+        return switch (found) {
+            case Outcome.Refused<EdgeSession>(Fault fault) ->
+                Outcome.refused(fault == Fault.SESSION_HANDLE_INVALID ? Fault.OBJECT_HANDLE_INVALID : fault);
+            case Outcome.Done<EdgeSession>(EdgeSession owner) ->
+                owner.ready().state() == Future.State.SUCCESS && !owner.isAheadOf(call)
+                        ? found
+                        : registry.awaitReady(owner, call);
+        };
+    }
+
+    /** An answer must not show a change that a crash can still undo. Empty if the copy stops before the commit. */
+    private Optional<Outcome<Resolved>> certainObject(Call call, EdgeSession owner, ObjectHandle handle) {
+        Optional<EdgeObject> object = owner.object(handle);
+        if (!owner.changes().isInDoubt(handle, call)) {
+            return Optional.of(ownedObject(call, owner, object));
+        }
+        return registry.awaitCommit(owner, call)
+                .map(committed -> committed.flatMap(_ -> ownedObject(call, owner, object)));
+    }
+
+    private Outcome<Resolved> ownedObject(Call call, EdgeSession owner, Optional<EdgeObject> object) {
+        if (object.isEmpty()) {
+            return Outcome.refused(owner.isBehind(call) ? Fault.NO_MAJORITY : Fault.OBJECT_HANDLE_INVALID);
+        }
+        if (object.get().isPrivate()) {
+            Outcome<Optional<Role>> login = sessions.login(call, owner);
+            if (login instanceof Outcome.Refused<Optional<Role>>(Fault fault)) {
+                return Outcome.refused(fault);
+            }
+            if (!login.equals(Outcome.done(Optional.of(Role.USER)))) {
+                return Outcome.refused(Fault.OBJECT_HANDLE_INVALID);
+            }
+        }
+        ResolvedSessionObject resolved = new ResolvedSessionObject(object.get(), owner, tokens);
+        return resolved.isDenied() ? Outcome.refused(Fault.NO_MAJORITY) : Outcome.done(resolved);
+    }
+}

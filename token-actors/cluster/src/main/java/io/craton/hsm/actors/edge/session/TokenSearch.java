@@ -1,0 +1,154 @@
+package io.craton.hsm.actors.edge.session;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.codec.AttributesCodec;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.SearchCache;
+import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.object.Attributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Searches token objects, in this node's {@link SearchCache} if possible and otherwise at the leader. Thread-safe. */
+public final class TokenSearch {
+    private final TokenClient tokens;
+    private final String self;
+
+    public TokenSearch(TokenClient tokens, String self) {
+        this.tokens = tokens;
+        this.self = self;
+    }
+
+    /** At most {@code limit} matching handles after {@code after}, in ascending order. */
+    Outcome<List<ObjectHandle>> find(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        return inPages(after, limit, (last, size) -> page(call, session, wanted, last, size));
+    }
+
+    /** Like {@link #find}, without the objects that the caller's grants hide. Always asks the leader. */
+    Outcome<List<ObjectHandle>> findGranted(
+            Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        SlotId slot = session.handle().slot();
+        List<String> grants = call.access().policy().grants().stream()
+                .filter(grant -> grant.covers(slot))
+                .map(Grant::text)
+                .toList();
+        return inPages(
+                after,
+                limit,
+                (last, size) -> tokens.ask(
+                        slot,
+                        call.deadlineNanos(),
+                        replyTo -> new TokenMessage.FindGranted(
+                                new TokenMessage.FindObjects(
+                                        call.application(), session.handle(), wanted, last, size, replyTo),
+                                grants)));
+    }
+
+    private static Outcome<List<ObjectHandle>> inPages(
+            ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> pages) {
+        List<ObjectHandle> found = new ArrayList<>();
+        while (true) {
+            ObjectHandle last = found.isEmpty() ? after : found.getLast();
+            int page = Math.min(limit - found.size(), TokenReply.MAX_FOUND);
+            switch (pages.apply(last, page)) {
+                case TokenReply.Found(List<ObjectHandle> more) -> {
+                    found.addAll(more);
+                    if (more.size() < page || found.size() == limit) {
+                        return Outcome.done(found);
+                    }
+                }
+                case TokenReply.Refusal(Fault fault) -> {
+                    return Outcome.refused(fault);
+                }
+                case TokenReply other -> throw SessionService.unexpected(other);
+            }
+        }
+    }
+
+    private TokenReply page(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        if (after.equals(FoundObjects.START)) {
+            return new FirstPage(session, wanted, limit).read(call.deadlineNanos());
+        }
+        return tokens.ask(
+                session.handle().slot(),
+                call.deadlineNanos(),
+                replyTo -> new TokenMessage.FindObjects(
+                        call.application(), session.handle(), wanted, after, limit, replyTo));
+    }
+
+    /** The first page of one search, which is the only one that can be cached. */
+    private final class FirstPage {
+        private final EdgeSession session;
+        private final Attributes wanted;
+        private final int limit;
+        private final SearchCache cache;
+        private final SearchCache.Search search;
+
+        FirstPage(EdgeSession session, Attributes wanted, int limit) {
+            this.session = session;
+            this.wanted = wanted;
+            this.limit = limit;
+            this.cache = session.token().searches();
+            this.search = new SearchCache.Search(session.application(), Octets.wrap(AttributesCodec.encode(wanted)));
+        }
+
+        TokenReply read(long deadlineNanos) {
+            long now = System.nanoTime();
+            Optional<List<ObjectHandle>> cached = cache.result(search, now);
+            boolean needsLease = cache.needsLease(now);
+            if (cached.isPresent()) {
+                if (needsLease) {
+                    renewInBackground();
+                }
+                return new TokenReply.Found(
+                        cached.get().subList(0, Math.min(limit, cached.get().size())));
+            }
+            boolean wantsToCache = cache.missed(search);
+            return ask(needsLease, wantsToCache, deadlineNanos)
+                    .or(() -> ask(true, wantsToCache, deadlineNanos))
+                    .orElseThrow(() -> new IllegalStateException("the leader did not confirm its leadership"));
+        }
+
+        /** If the renewal fails, the lease expires and the next search asks the leader. */
+        private void renewInBackground() {
+            long asked = System.nanoTime();
+            var _ = tokens.askLater(
+                            session.handle().slot(), asked + LeaseTerms.SEARCH_DURATION.toNanos(), request(true, true))
+                    .thenApply(reply -> accept(reply, asked));
+        }
+
+        private Optional<TokenReply> ask(boolean needsLease, boolean wantsToCache, long deadlineNanos) {
+            long asked = System.nanoTime();
+            return accept(tokens.ask(session.handle().slot(), deadlineNanos, request(needsLease, wantsToCache)), asked);
+        }
+
+        private Function<ActorRef<TokenReply>, TokenMessage> request(boolean needsLease, boolean wantsToCache) {
+            return replyTo -> new TokenMessage.LeaseSearch(
+                    session.application(), session.handle(), wanted, limit, self, needsLease, wantsToCache, replyTo);
+        }
+
+        /** Empty if the reply came without a leadership check, and this node's lease does not cover it. */
+        private Optional<TokenReply> accept(TokenReply reply, long askedNanos) {
+            if (!(reply instanceof TokenReply.LeasedSearch(List<ObjectHandle> objects, SearchGrant grant))) {
+                return Optional.of(reply);
+            }
+            return cache.answered(search, objects, grant, askedNanos)
+                    ? Optional.of(new TokenReply.Found(objects))
+                    : Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.craton.hsm.actors.memory;
+
+import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.memory.MemoryBudget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/** The budgets of one node. Thread-safe. */
+public final class NodeMemory {
+    /** The heap that a node needs for itself, including the cached part of the Raft logs. */
+    private static final long RESERVED_BYTES = 128L << 20;
+
+    /** Rounded up to the sizes of its slots, this fills at most three quarters of the locked memory. */
+    private static final long LOCKED_BYTES = 24L << 20;
+
+    /** The journal accepts a snapshot of at most 4 096 parts of about 1 MiB. */
+    private static final long MAX_GROUP_BYTES = 2L << 30;
+
+    /** Replicated state is on disk several times: in the Raft log, the journal, its snapshots and its checkpoints. */
+    private static final int DISK_BYTES_PER_HEAP_BYTE = 8;
+
+    /** The names appear in metrics. The percentages are of the heap that is not reserved; the rest is for garbage. */
+    public enum Budget {
+        /** The objects of all tokens, and what tokens record about keys. Divided among the groups. */
+        TOKEN_OBJECTS("token-objects", 45),
+
+        /** What tokens record about processes: sessions, logins and results. Divided among the groups. */
+        TOKEN_SESSIONS("token-sessions", 5),
+
+        /** The sessions on this node, with their objects and unfinished operations. */
+        SESSIONS("sessions", 20),
+
+        /** Long requests and replies that are being read, answered or sent. */
+        REQUESTS("requests", 8),
+
+        /** Cached token objects and searches. */
+        CACHES("caches", 7),
+
+        /** The key material of session objects and cached objects. It is not on the heap. */
+        LOCKED("locked", 0);
+
+        private final String id;
+        private final int percent;
+
+        Budget(String id, int percent) {
+            this.id = id;
+            this.percent = percent;
+        }
+
+        public long bytesAt(long heapBytes) {
+            return this == LOCKED ? LOCKED_BYTES : Math.max(heapBytes - RESERVED_BYTES, heapBytes / 4) / 100 * percent;
+        }
+    }
+
+    /** @param group present for the budgets of tokens */
+    public record Report(Budget budget, OptionalInt group, MemoryBudget.Use use) {
+        /** For example {@code sessions} or {@code token-objects-g1}. */
+        public String name() {
+            return group.isPresent() ? budget.id + "-g" + group.getAsInt() : budget.id;
+        }
+    }
+
+    private final Consensus consensus;
+    private final long heapBytes;
+    private final long storableHeapBytes;
+    private final MemoryBudget sessions;
+    private final MemoryBudget requests;
+    private final MemoryBudget caches;
+    private final MemoryBudget locked;
+
+    /** The latest term of each group that this node has led. Guarded by this. */
+    private final Map<Integer, GroupMemory> groups = new TreeMap<>();
+
+    private volatile long smallestHeapBytes;
+
+    /**
+     * @param heapBytes the most heap that this process can get
+     * @param diskBytes the size of the file system that holds the data directory, or 0 if it is unknown
+     */
+    public NodeMemory(Consensus consensus, long heapBytes, long diskBytes) {
+        this.consensus = consensus;
+        this.heapBytes = heapBytes;
+        this.storableHeapBytes = diskBytes > 0 ? Math.min(heapBytes, diskBytes / DISK_BYTES_PER_HEAP_BYTE) : heapBytes;
+        this.smallestHeapBytes = storableHeapBytes;
+        this.sessions = ofNode(Budget.SESSIONS, storableHeapBytes);
+        this.requests = ofNode(Budget.REQUESTS, heapBytes);
+        this.caches = ofNode(Budget.CACHES, heapBytes);
+        this.locked = ofNode(Budget.LOCKED, heapBytes);
+    }
+
+    private static MemoryBudget ofNode(Budget budget, long heapBytes) {
+        long limit = budget.bytesAt(heapBytes);
+        return new MemoryBudget(() -> limit);
+    }
+
+    /** Any node may have to lead all groups, so the smallest heap of the cluster decides. */
+    private MemoryBudget ofGroup(Budget budget) {
+        return new MemoryBudget(
+                () -> Math.min(MAX_GROUP_BYTES, budget.bytesAt(smallestHeapBytes) / consensus.tokenGroups()));
+    }
+
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The part of the heap that counts for tokens and sessions, which must also fit on the data disk. */
+    public long storableHeapBytes() {
+        return storableHeapBytes;
+    }
+
+    /** The smallest {@linkplain #storableHeapBytes() storable heap} among the nodes of the cluster, as far as this node knows. */
+    public long smallestHeapBytes() {
+        return smallestHeapBytes;
+    }
+
+    public void learnSmallestHeap(long bytes) {
+        smallestHeapBytes = Math.min(storableHeapBytes, bytes);
+    }
+
+    public MemoryBudget requests() {
+        return requests;
+    }
+
+    /** A new charge for a session or an operation. */
+    public FootprintCharge forSession(OwnerId owner, SlotId slot) {
+        return new FootprintCharge(sessions.open(owner, slot), locked.open(owner, slot));
+    }
+
+    /** A new charge for the objects that are cached because {@code owner} has used them. */
+    public FootprintCharge forCachedObjects(OwnerId owner, SlotId slot) {
+        return new FootprintCharge(caches.open(owner, slot), locked.open(owner, slot));
+    }
+
+    /** A new charge for cached searches. They belong to no single application. */
+    public MemoryBudget.Charge forSearches(SlotId slot) {
+        return caches.open(slot, slot);
+    }
+
+    /** The budgets of the tokens in a group that this node leads in {@code term}. */
+    public synchronized GroupMemory ofTokens(int group, long term) {
+        GroupMemory known = groups.get(group);
+        if (known != null && known.term() == term) {
+            return known;
+        }
+        GroupMemory fresh =
+                new GroupMemory(consensus, group, term, ofGroup(Budget.TOKEN_OBJECTS), ofGroup(Budget.TOKEN_SESSIONS));
+        if (known == null || known.term() < term) {
+            groups.put(group, fresh);
+        }
+        return fresh;
+    }
+
+    /** The budgets of this node, and of the groups that it leads. Never blocks. */
+    public synchronized List<Report> reports() {
+        List<Report> reports = new ArrayList<>(List.of(
+                new Report(Budget.SESSIONS, OptionalInt.empty(), sessions.use()),
+                new Report(Budget.REQUESTS, OptionalInt.empty(), requests.use()),
+                new Report(Budget.CACHES, OptionalInt.empty(), caches.use()),
+                new Report(Budget.LOCKED, OptionalInt.empty(), locked.use())));
+        groups.forEach((group, tokens) -> {
+            if (consensus.leader(group).equals(Optional.of(consensus.self()))) {
+                reports.add(new Report(
+                        Budget.TOKEN_OBJECTS,
+                        OptionalInt.of(group),
+                        tokens.objects().use()));
+                reports.add(new Report(
+                        Budget.TOKEN_SESSIONS,
+                        OptionalInt.of(group),
+                        tokens.sessions().use()));
+            }
+        });
+        return reports;
+    }
+}

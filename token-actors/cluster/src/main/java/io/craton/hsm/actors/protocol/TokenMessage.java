@@ -1,0 +1,345 @@
+package io.craton.hsm.actors.protocol;
+
+import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.actors.shard.Askable;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.token.RotationCommand;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.token.TokenState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * A message to a token actor. Requests may be repeated. A change is answered only after it is committed. PINs and key
+ * material are sealed under the cluster key.
+ */
+public sealed interface TokenMessage extends ClusterMessage {
+    /** A message that expects a reply. */
+    sealed interface Asked extends TokenMessage, Askable {
+        @Override
+        ActorRef<TokenReply> replyTo();
+    }
+
+    /** A change that needs neither a key nor a PIN and goes directly to the token's state machine. */
+    record Change(TokenCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** Asks the leader of a group for {@link TokenReply.Slots}. It reaches no token actor. */
+    record ListSlots(ActorRef<TokenReply> replyTo) implements Asked {}
+
+    record InitializeToken(Cause cause, Octets soPin, String label, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** See {@link TokenCommand.CreateToken}. */
+    record CreateToken(
+            Cause cause,
+            String replaces,
+            String label,
+            int minPinBytes,
+            Octets soPin,
+            Octets userPin,
+            ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    record LogIn(Cause cause, SessionHandle session, Role role, Octets pin, ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    /**
+     * A context-specific login for one use of a CKA_ALWAYS_AUTHENTICATE key.
+     *
+     * @param use the application's number for that use
+     */
+    record LogInForUse(
+            Cause cause, SessionHandle session, ObjectHandle key, long use, Octets pin, ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    record SetUserPin(Cause cause, SessionHandle session, Octets pin, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    record ChangePin(Cause cause, SessionHandle session, Octets oldPin, Octets newPin, ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    record ChangeAttributes(
+            Cause cause, SessionHandle session, ObjectHandle object, Attributes changes, ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    /**
+     * One step of the restore of a token backup.
+     *
+     * @param event an encoded {@link io.craton.hsm.core.token.TokenEvent.Restoring}, with objects that are sealed for storage
+     * @param following see {@link io.craton.hsm.core.token.TokenRestore#decide}
+     */
+    record RestoreToken(Octets event, ObjectHandle following, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** A read-only request. */
+    sealed interface Question extends Asked {}
+
+    /**
+     * @param application the PIN status is the one for this application, whose owner may have used up its attempts while
+     *     others have not; empty for the status of all owners together
+     */
+    record View(Optional<ApplicationId> application, ActorRef<TokenReply> replyTo) implements Question {}
+
+    /** Requests at most {@code limit} matching handles, starting after {@code after}. */
+    record FindObjects(
+            ApplicationId application,
+            SessionHandle session,
+            Attributes wanted,
+            ObjectHandle after,
+            int limit,
+            ActorRef<TokenReply> replyTo)
+            implements Question {}
+
+    /**
+     * Like {@link FindObjects}, without the objects that the application's grants hide.
+     *
+     * @param grants the text of each grant
+     */
+    record FindGranted(FindObjects search, List<String> grants) implements Question {
+        @Override
+        public ActorRef<TokenReply> replyTo() {
+            return search.replyTo();
+        }
+    }
+
+    /**
+     * Like {@link FindObjects}, for the first page of a search, from a node that caches searches.
+     *
+     * @param needsLease whether the node wants a new or renewed search lease
+     * @param wantsToCache whether the node wants to cache the result
+     */
+    record LeaseSearch(
+            ApplicationId application,
+            SessionHandle session,
+            Attributes wanted,
+            int limit,
+            String node,
+            boolean needsLease,
+            boolean wantsToCache,
+            ActorRef<TokenReply> replyTo)
+            implements Question {}
+
+    record ReadSession(ApplicationId application, SessionHandle session, ActorRef<TokenReply> replyTo)
+            implements Question {}
+
+    /**
+     * The application continues one of its sessions on another node.
+     *
+     * @param node the name of the application's residency on that node
+     * @param wantsAll whether the reply should list the application's sessions, of which there may be thousands
+     */
+    record AttachSession(
+            ApplicationId application,
+            SessionHandle session,
+            String node,
+            boolean wantsAll,
+            ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    /**
+     * The application continues on another node, with all its sessions.
+     *
+     * @param node the name of its residency there
+     */
+    record AttachApplication(ApplicationId application, String node, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /**
+     * Requests an object and, if the node has none, a lease.
+     *
+     * @param heldStamp the stamp up to which the node has applied revocations
+     */
+    record LeaseObject(
+            ApplicationId application,
+            SessionHandle session,
+            ObjectHandle object,
+            String node,
+            boolean needsLease,
+            long heldStamp,
+            ActorRef<TokenReply> replyTo)
+            implements Question {}
+
+    /** Requests the material of a CKA_ALWAYS_AUTHENTICATE key for the use that the PIN was entered for. */
+    record LendKey(
+            ApplicationId application, SessionHandle session, ObjectHandle key, long use, ActorRef<TokenReply> replyTo)
+            implements Question {}
+
+    /** @param incarnation identifies the node's running process, which keeps its applications from being detached */
+    record RenewLease(String node, String incarnation, long heldStamp, ActorRef<TokenReply> replyTo)
+            implements Question {}
+
+    /**
+     * Releases all leases granted to the node up to {@code grant}.
+     *
+     * @param grant the number of the latest grant that the node knows
+     */
+    record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    record ChangeRotation(RotationCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** A question about the versions of keys, or for the inventory. */
+    sealed interface AboutKeys extends Question {}
+
+    /** @param id the CKA_ID of the successor */
+    record PlanSuccessor(ObjectHandle key, boolean isScheduled, Octets id, ActorRef<TokenReply> replyTo)
+            implements AboutKeys {}
+
+    record ListVersions(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutKeys {}
+
+    record ReadDuplicates(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutKeys {}
+
+    /** Announces a copy of a key, or a token backup up to an object. */
+    record Duplicate(ObjectHandle object, boolean isBackup, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    record ListDueRotations(ActorRef<TokenReply> replyTo) implements AboutKeys {}
+
+    /** Requests at most {@code limit} keys, starting after {@code after}. */
+    record ListInventory(ObjectHandle after, int limit, ActorRef<TokenReply> replyTo) implements AboutKeys {}
+
+    /**
+     * Requests a block of AES-GCM encryptions.
+     *
+     * @param key the fingerprint of the key's value
+     */
+    record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#change}. */
+    record ChangeKeyState(ObjectHandle key, StateChange change, long liftsMillis, ActorRef<TokenReply> replyTo)
+            implements Asked {}
+
+    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#repeat}. */
+    record RepeatKeyState(ObjectHandle key, StateChange change, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    record ReadKeyState(ObjectHandle key, ActorRef<TokenReply> replyTo) implements Question {}
+
+    /** Requests a lease and the recorded state of a key, which need not exist any more. */
+    record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
+            implements Question {}
+
+    /** Refused with USER_NOT_LOGGED_IN if the token will never need this login secret again. */
+    record NeedsLoginSecret(Octets digest, ActorRef<TokenReply> replyTo) implements Asked {}
+
+    /** A request about the usage limits of a key. */
+    sealed interface AboutLimits extends Asked {}
+
+    /** Answered with {@link TokenReply.UsesReserved}. After any other reply, the request must be repeated. */
+    record ReserveUses(BlockRequest request, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** Requests the index of an unused one-time key of a stateful key. */
+    record TakeIndex(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** Requests the counters, including all uses that reachable nodes have completed before. */
+    record ReadLimits(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** An operator changes limits. Answered when no node can use the former limits. */
+    record ChangeLimits(ObjectHandle key, LimitChange change, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** Reads whether stateful keys may sign, after an operator's change if there is one. */
+    record StatefulSigning(Optional<Boolean> change, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+
+    /** A read-only request from an operator. */
+    sealed interface Administrative extends Question {}
+
+    record DescribeToken(ActorRef<TokenReply> replyTo) implements Administrative {}
+
+    record InspectToken(ActorRef<TokenReply> replyTo) implements Administrative {}
+
+    /** Requests at most {@code limit} applications, starting after {@code after}. */
+    record ListApplications(Optional<ApplicationId> after, int limit, ActorRef<TokenReply> replyTo)
+            implements Administrative {}
+
+    /** Requests at most {@code limit} sessions of one or all applications, starting after {@code after}. */
+    record ListSessions(
+            Optional<ApplicationId> application, SessionHandle after, int limit, ActorRef<TokenReply> replyTo)
+            implements Administrative {}
+
+    /**
+     * Requests at most {@code limit} objects that the session can see, starting after {@code after}.
+     *
+     * @param labelPart text that the label must contain, ignoring case; empty for any label
+     */
+    record ListObjects(
+            ApplicationId application,
+            SessionHandle session,
+            Attributes wanted,
+            String labelPart,
+            ObjectHandle after,
+            int limit,
+            ActorRef<TokenReply> replyTo)
+            implements Administrative {}
+
+    /**
+     * Requests the statistics of objects.
+     *
+     * @param withHistory false to leave out the daily counts and recent users
+     */
+    record ReadStatistics(List<ObjectHandle> keys, boolean withHistory, ActorRef<TokenReply> replyTo)
+            implements Administrative {
+        /** The reply must fit in one message even with the longest names. */
+        public static int maxKeys(boolean withHistory) {
+            return withHistory ? 128 : 768;
+        }
+    }
+
+    /**
+     * Requests the most used keys and the most active users.
+     *
+     * @param firstDay in UTC, counted from the epoch
+     */
+    record ReadBusiest(int firstDay, int limit, ActorRef<TokenReply> replyTo) implements Administrative {}
+
+    /**
+     * Reseals the token's state under the active cluster key.
+     *
+     * @param thenSnapshot whether the token's journal needs a snapshot to get rid of old records
+     * @param sessions sessions whose journals have old records; those that have ended are deleted
+     */
+    record SealAgain(boolean thenSnapshot, List<SessionHandle> sessions, ActorRef<TokenReply> replyTo)
+            implements Asked {
+        /** Further sessions are sent in the next request. */
+        public static final int MAX_SESSIONS = 4_096;
+    }
+
+    /**
+     * The node has applied all revocations up to {@code stamp}.
+     *
+     * @param settledStamp the stamp up to which a leader has told it that revocations have taken effect everywhere
+     */
+    record ConfirmRevocation(String node, long stamp, long settledStamp) implements TokenMessage {}
+
+    /** The node has applied all invalidations of cached searches up to {@code version}. */
+    record ConfirmInvalidation(String node, long term, long version) implements TokenMessage {}
+
+    /** Messages from the actor to itself. They never leave the node. */
+    sealed interface Internal extends TokenMessage {
+        /** Decide and persist every change that is waiting. */
+        enum Flush implements Internal {
+            FLUSH
+        }
+
+        /** Check the unsettled revocations. */
+        enum Tick implements Internal {
+            TICK
+        }
+
+        /** Check the changes that wait for search leases to expire. */
+        enum Release implements Internal {
+            RELEASE
+        }
+
+        /** Look for applications whose nodes are permanently gone. */
+        enum FindOrphans implements Internal {
+            FIND_ORPHANS
+        }
+
+        /** Continue with the current state. */
+        record Continue(Consumer<TokenState> next) implements Internal {}
+    }
+}

@@ -1,0 +1,148 @@
+package io.craton.hsm.actors.protocol;
+
+import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.DueRotation;
+import io.craton.hsm.actors.view.KeySummary;
+import io.craton.hsm.actors.view.ObjectSummary;
+import io.craton.hsm.actors.view.SessionEntry;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.actors.view.TokenUsage;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.rotation.RotationRefusal;
+import io.craton.hsm.core.rotation.Successor;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.usage.KeyStatistics;
+import java.util.List;
+import java.util.Optional;
+
+/** A reply from a token actor. */
+public sealed interface TokenReply extends ClusterMessage {
+    /** The most handles in one {@link Found}, which is one message between nodes. */
+    int MAX_FOUND = 16_384;
+
+    record Answer(Result result) implements TokenReply {}
+
+    record Refusal(Fault fault) implements TokenReply {}
+
+    /** @param first the reply to the earlier attempt that executed the request */
+    record Repeated(TokenReply first) implements TokenReply {}
+
+    /** The slots of a group that may hold a token. */
+    record Slots(List<SlotId> slots) implements TokenReply {}
+
+    record Viewed(TokenView view) implements TokenReply {}
+
+    /** A page of handles in ascending order. A page shorter than requested is the last. */
+    record Found(List<ObjectHandle> objects) implements TokenReply {}
+
+    /** Like {@link Found}, with the terms on which the node may use and cache the handles. */
+    record LeasedSearch(List<ObjectHandle> objects, SearchGrant grant) implements TokenReply {}
+
+    record SessionFacts(boolean readWrite, Optional<Role> login, long term, long stamp) implements TokenReply {}
+
+    /** @param sessions all of the application's sessions in this slot, on any node */
+    record Attached(SessionFacts facts, List<SessionHandle> sessions) implements TokenReply {}
+
+    /**
+     * An object as it was at {@code stamp}.
+     *
+     * @param granted whether a lease comes with it; without one it may be used only under a lease of this term and stamp
+     * @param material sealed under the cluster key, bound to the object's uid
+     * @param login of the application that asked
+     */
+    record LeasedObject(
+            ObjectHandle object,
+            boolean granted,
+            Octets uid,
+            Attributes attributes,
+            Optional<Octets> material,
+            Optional<Role> login,
+            long term,
+            long stamp)
+            implements TokenReply {}
+
+    /** The recorded state of a key at {@code stamp}, and whether it has usage limits, with a lease. */
+    record LeasedKeyState(ObjectHandle key, KeyValidity validity, boolean isLimited, long term, long stamp)
+            implements TokenReply {}
+
+    record KeyStateRead(KeyStatus status) implements TokenReply {}
+
+    record Described(TokenDescription token) implements TokenReply {}
+
+    /** In the order of the request. */
+    record Statistics(List<KeyStatistics> keys) implements TokenReply {}
+
+    record Busiest(TokenUsage usage) implements TokenReply {}
+
+    record RotationRefused(RotationRefusal reason) implements TokenReply {}
+
+    record Planned(Successor plan) implements TokenReply {}
+
+    /** The versions of a key, oldest first. */
+    record Versions(List<KeySummary> versions) implements TokenReply {}
+
+    /** @param nextInMillis the time until something else is due; empty if nothing is planned */
+    record DueRotations(String token, List<DueRotation> due, Optional<Long> nextInMillis) implements TokenReply {}
+
+    /** Paged like {@link Objects}. */
+    record Inventory(String token, List<KeySummary> keys, ObjectHandle reached, boolean isLast) implements TokenReply {}
+
+    record Inspected(TokenDetails token) implements TokenReply {}
+
+    record Applications(List<ApplicationView> applications, boolean isLast) implements TokenReply {}
+
+    record Sessions(List<SessionEntry> sessions, boolean isLast) implements TokenReply {}
+
+    /**
+     * The objects found so far.
+     *
+     * @param reached the handle after which to continue
+     * @param isLast whether the list ends here; a page may be short or empty without being the last
+     */
+    record Objects(List<ObjectSummary> objects, ObjectHandle reached, boolean isLast) implements TokenReply {}
+
+    /** @param left parts of the token's state that are still under a former cluster key */
+    record SealedAgain(long left) implements TokenReply {}
+
+    /** @param count the number of AES-GCM encryptions granted to the node */
+    record Reserved(long count) implements TokenReply {}
+
+    /**
+     * @param count the number of AES-GCM encryptions granted to the node for each key
+     * @param exhausted the fingerprints of the keys that are excluded
+     */
+    record ReservedForAnyKey(long count, List<Octets> exhausted) implements TokenReply {}
+
+    /**
+     * The token has counted the node's former block.
+     *
+     * @param size of the new block; if it is 0 and there is no refusal, the node may ask again
+     * @param validMillis the time until the block's day ends
+     */
+    record UsesReserved(long size, long validMillis, Optional<Fault> refusal) implements TokenReply {}
+
+    record IndexTaken(long index) implements TokenReply {}
+
+    record StatefulSigningIs(boolean isOn) implements TokenReply {}
+
+    record Limits(LimitStatus status) implements TokenReply {}
+
+    /** @param grant identifies the grant when the lease is released */
+    record Renewed(long term, long stamp, long grant) implements TokenReply {}
+
+    /** See {@link io.craton.hsm.core.lifecycle.Duplicates}. */
+    record DuplicatesRead(boolean hasCopies, Optional<ObjectHandle> backedUpTo) implements TokenReply {}
+}

@@ -1,0 +1,109 @@
+package io.craton.hsm.actors.seal;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.session.ReceiptState;
+import io.craton.hsm.core.session.SessionState;
+import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.crypto.seal.Sealer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the data in a token or session that former cluster keys have sealed, and reseals it under the active key. Data
+ * under a token's data key is not affected. Thread-safe.
+ */
+public final class Resealer {
+    /**
+     * Maximum size of one event, which must fit in one message to the leader. A single object always fits, because it
+     * arrived in an event.
+     */
+    private static final int MAX_BYTES = 128 * 1024;
+
+    private final Sealer objects;
+    private final Sealer loginKeys;
+
+    public Resealer(ClusterKey key) {
+        this.objects = key.sealer(Purpose.OBJECT);
+        this.loginKeys = key.sealer(Purpose.LOGIN);
+    }
+
+    /** The number of objects and login keys under a former key. */
+    public long count(TokenState state) {
+        return count(state.objects().values())
+                + state.loginKey().filter(loginKeys::isFormer).stream().count();
+    }
+
+    /** The number of objects and receipt keys under a former key. */
+    public long count(SessionState state) {
+        return count(state.objects().values())
+                + state.receipts().map(ReceiptState::key).filter(objects::isFormer).stream()
+                        .count();
+    }
+
+    private long count(Collection<StoredObject> objects) {
+        return objects.stream().filter(this::isFormer).count();
+    }
+
+    /**
+     * The next step of resealing a token's state.
+     *
+     * @param thenSnapshot whether to finish with an empty event, which triggers a snapshot
+     */
+    public Decision<TokenEvent> next(TokenState state, boolean thenSnapshot) {
+        Optional<Octets> loginKey = state.loginKey()
+                .filter(loginKeys::isFormer)
+                .flatMap(blob -> loginKeys.sealAgain(blob, SealContext.ofLoginKey(state.slot())));
+        TokenEvent.SealedAgain event =
+                new TokenEvent.SealedAgain(some(state.slot(), state.objects().values()), loginKey);
+        return new Decision.Accepted<>(event.isEmpty() && !thenSnapshot ? List.of() : List.of(event), Result.NOTHING);
+    }
+
+    /** Whether {@link #next} resealed something, in which case there may be more. */
+    public static boolean hasSealed(Decision<TokenEvent> step) {
+        return step instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)
+                && events.stream().anyMatch(event -> event instanceof TokenEvent.SealedAgain it && !it.isEmpty());
+    }
+
+    /** Reseals the next batch of objects. Empty if none needs it. Skips an object that cannot be opened. */
+    public List<StoredObject> some(SlotId slot, Collection<StoredObject> all) {
+        List<StoredObject> sealed = new ArrayList<>();
+        int bytes = 0;
+        for (StoredObject object : all) {
+            if (isFormer(object)) {
+                bytes += object.attributes().length()
+                        + object.material().map(Octets::length).orElse(0);
+                if (!sealed.isEmpty() && bytes > MAX_BYTES || sealed.size() == TokenLimits.MAX_OBJECTS_AT_ONCE) {
+                    break;
+                }
+                again(slot, object).ifPresent(sealed::add);
+            }
+        }
+        return List.copyOf(sealed);
+    }
+
+    private Optional<StoredObject> again(SlotId slot, StoredObject object) {
+        Optional<Octets> attributes = object.isPrivate()
+                ? objects.sealAgain(object.attributes(), SealContext.of(slot, object.uid(), false))
+                : Optional.of(object.attributes());
+        Optional<Octets> material =
+                object.material().flatMap(blob -> objects.sealAgain(blob, SealContext.of(slot, object.uid(), true)));
+        return attributes
+                .filter(_ -> material.isPresent() == object.material().isPresent())
+                .map(it -> new StoredObject(object.handle(), object.uid(), object.isPrivate(), it, material));
+    }
+
+    private boolean isFormer(StoredObject object) {
+        return object.isPrivate() && objects.isFormer(object.attributes())
+                || object.material().filter(objects::isFormer).isPresent();
+    }
+}

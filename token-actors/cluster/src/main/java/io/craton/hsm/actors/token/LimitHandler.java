@@ -1,0 +1,215 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.Limit;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.UseBlock;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.LimitDecisions;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handles the usage limits of one token in one term. Owned by the token actor; not thread-safe. */
+final class LimitHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(LimitHandler.class);
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+    /** Queues a change for the next write, and continues after its commit. */
+    interface Writer {
+        void enqueue(
+                Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenState, TokenActor.Decided> next);
+    }
+
+    private final ClusterTime time;
+    private final LimitDecisions decisions;
+    private final ObjectVault vault;
+    private final ReadHandler reads;
+    private final Revocations revocations;
+    private final BlockRecalls recalls;
+    private final Writer writer;
+
+    LimitHandler(
+            TokenEnvironment environment,
+            SlotId slot,
+            int group,
+            ActorContext<TokenMessage> context,
+            ObjectVault vault,
+            ReadHandler reads,
+            Revocations revocations,
+            Writer writer) {
+        this.time = environment.time();
+        this.decisions = new LimitDecisions(environment.consensus().epoch(group));
+        this.vault = vault;
+        this.reads = reads;
+        this.revocations = revocations;
+        this.recalls = new BlockRecalls(environment, slot, context);
+        this.writer = writer;
+    }
+
+    /** Call when the actor has recovered its state, before any other change. */
+    void begin(TokenState state) {
+        if (!decisions.fence(state).equals(Decision.unchanged())) {
+            LOG.warn(
+                    "slot {} was restored or recovered: its keys with usage limits are blocked",
+                    state.slot().value());
+            writer.enqueue(decisions::fence, (_, _) -> {});
+        }
+    }
+
+    void handle(TokenState state, TokenMessage.AboutLimits message) {
+        if (!time.isAgreed() && dependsOnTheDay(state, message)) {
+            reads.askAgain(message.replyTo());
+            return;
+        }
+        switch (message) {
+            case TokenMessage.ReserveUses it ->
+                writer.enqueue(now -> decisions.reserve(now, it.request(), today()), (now, _) -> reserved(now, it));
+            case TokenMessage.TakeIndex it ->
+                writer.enqueue(
+                        now -> decisions.takeIndex(now, it.key()),
+                        (_, decided) -> it.replyTo()
+                                .tell(
+                                        decided.decision() instanceof Decision.Accepted<TokenEvent> taken
+                                                ? new TokenReply.IndexTaken(LimitDecisions.indexOf(taken))
+                                                : TokenActor.replyOf(decided.decision())));
+            case TokenMessage.StatefulSigning it -> statefulSigning(it);
+            case TokenMessage.ReadLimits it ->
+                recalls.await(
+                        state,
+                        recalls.recall(state, it.key(), List.of(LimitedOperation.values())),
+                        _ -> reads.whileLeading(now -> it.replyTo().tell(status(now, it.key()))));
+            // A repeated change writes nothing, but must wait for the revocation of its first attempt.
+            case TokenMessage.ChangeLimits it ->
+                writer.enqueue(
+                        now -> decisions.change(now, it.key(), it.change(), today()),
+                        (now, decided) -> revocations.whenSettled(
+                                now.stamp(), () -> it.replyTo().tell(TokenActor.replyOf(decided.decision()))));
+        }
+    }
+
+    private void statefulSigning(TokenMessage.StatefulSigning it) {
+        writer.enqueue(
+                now -> decisions.setStatefulSigning(
+                        now, it.change().orElse(decisions.ledger(now).signsStatefully())),
+                (now, decided) -> it.replyTo()
+                        .tell(
+                                decided.decision() instanceof Decision.Accepted<TokenEvent>
+                                        ? new TokenReply.StatefulSigningIs(
+                                                decisions.ledger(now).signsStatefully())
+                                        : TokenActor.replyOf(decided.decision())));
+    }
+
+    private boolean dependsOnTheDay(TokenState state, TokenMessage.AboutLimits message) {
+        return switch (message) {
+            case TokenMessage.ReserveUses it ->
+                hasDailyLimit(state, it.request().key());
+            case TokenMessage.ReadLimits it -> hasDailyLimit(state, it.key());
+            case TokenMessage.ChangeLimits it ->
+                it.change() instanceof LimitChange.SetLimits set
+                        && set.usedToday().isPresent();
+            case TokenMessage.TakeIndex _, TokenMessage.StatefulSigning _ -> false;
+        };
+    }
+
+    private boolean hasDailyLimit(TokenState state, ObjectHandle key) {
+        return decisions.ledger(state).key(key).limits().limits().stream().anyMatch(Limit::isDaily);
+    }
+
+    private TokenReply status(TokenState state, ObjectHandle key) {
+        return state.object(key).isEmpty()
+                ? new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID)
+                : new TokenReply.Limits(decisions.ledger(state).key(key).status((int) (time.millis() / DAY_MILLIS)));
+    }
+
+    /** A node is refused only when no other node that answers has a block, so the last use is never stranded. */
+    private void reserved(TokenState state, TokenMessage.ReserveUses it) {
+        BlockRequest request = it.request();
+        LimitedKey key = decisions.ledger(state).key(request.key());
+        Optional<UseBlock> block = key.counter(request.operation())
+                .blockOf(request.holder())
+                .filter(held -> held.sequence() == request.sequence() && held.size() > 0);
+        if (block.isPresent()) {
+            long validMillis = hasDailyLimit(state, request.key())
+                    ? (block.get().day() + 1L) * DAY_MILLIS - time.millis()
+                    : DAY_MILLIS;
+            it.replyTo()
+                    .tell(new TokenReply.UsesReserved(
+                            block.get().size(), Math.clamp(validMillis, 0, DAY_MILLIS), Optional.empty()));
+        } else if (!decisions.ledger(state).keys().containsKey(request.key())) {
+            it.replyTo().tell(nothing(Optional.of(Fault.KEY_HANDLE_INVALID)));
+        } else if (request.wanted() == 0 || key.left(request.operation(), today()) > 0) {
+            it.replyTo().tell(nothing(Optional.empty()));
+        } else {
+            List<EdgeMessage.RecallUses> open = recalls.recall(state, request.key(), List.of(request.operation()));
+            TokenReply reply = nothing(open.isEmpty() ? Optional.of(Fault.KEY_EXHAUSTED) : Optional.empty());
+            recalls.await(state, open, _ -> it.replyTo().tell(reply));
+        }
+    }
+
+    private static TokenReply nothing(Optional<Fault> refusal) {
+        return new TokenReply.UsesReserved(0, 0, refusal);
+    }
+
+    /**
+     * Moves the limits from the attributes of the objects that a decision creates or changes to the ledger, so that both
+     * are committed in one write, and the limits are stored in one place.
+     */
+    Decision<TokenEvent> withLimitsMoved(TokenState state, Decision<TokenEvent> decision) {
+        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))) {
+            return decision;
+        }
+        SortedMap<ObjectHandle, KeyLimits> limits = new TreeMap<>();
+        UnaryOperator<StoredObject> moved = object -> vault.peek(object, state)
+                .filter(attributes -> attributes.has(AttributeType.VENDOR_USAGE_LIMITS))
+                .map(attributes -> {
+                    limits.put(object.handle(), KeyLimits.of(attributes));
+                    return vault.withAttributes(object, KeyLimits.NONE.applyTo(attributes), state);
+                })
+                .orElse(object);
+        List<TokenEvent> stored = events.stream()
+                .map(event -> switch (event) {
+                    case TokenEvent.ObjectsCreated it ->
+                        new TokenEvent.ObjectsCreated(
+                                it.cause(), it.objects().stream().map(moved).toList(), it.by());
+                    case TokenEvent.ObjectChanged it ->
+                        new TokenEvent.ObjectChanged(it.cause(), moved.apply(it.object()));
+                    case TokenEvent.KeyRotated it ->
+                        new TokenEvent.KeyRotated(
+                                it.objects().stream().map(moved).toList(), it.versions(), it.creator());
+                    case TokenEvent other -> other;
+                })
+                .toList();
+        return limits.isEmpty()
+                ? decision
+                : decisions.withLimits(state, new Decision.Accepted<>(stored, result), limits);
+    }
+
+    /** Without an agreed time, a day long past, so that no counter begins a new day. */
+    private int today() {
+        return time.isAgreed() ? (int) (time.millis() / DAY_MILLIS) : 0;
+    }
+}

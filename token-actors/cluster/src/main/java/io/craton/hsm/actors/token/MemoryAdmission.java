@@ -1,0 +1,167 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.memory.GroupMemory;
+import io.craton.hsm.actors.memory.TokenCharges;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.memory.Footprint;
+import io.craton.hsm.core.memory.TokenFootprint;
+import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.RestoreStep;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenMachine;
+import io.craton.hsm.core.token.TokenState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Charges the changes of a token to the budgets of its group, and refuses those that have no room. This happens on the
+ * leader before the write, so applying an event never depends on a heap. Owned by the token actor; not thread-safe.
+ */
+final class MemoryAdmission {
+    /** A change must wait elsewhere if this much would be queued with as many changes of its size. */
+    private static final long BACKLOG_BYTES = 4L << 20;
+
+    private final GroupMemory group;
+    private final TokenCharges charges;
+    private final ActorRef<TokenMessage> self;
+
+    /** @param state the recovered state */
+    MemoryAdmission(GroupMemory group, TokenState state, ActorRef<TokenMessage> self) {
+        this.group = group;
+        this.charges = group.loaded(state);
+        this.self = self;
+    }
+
+    long objectBytes() {
+        return charges.objectBytes();
+    }
+
+    /**
+     * The decision, or a refusal in its place. The events of an accepted decision are charged and must be written.
+     *
+     * @param mayWrite the last condition for events that have room; if it is false, it arranges the next attempt
+     * @param again queues the change again, or with a fault queues its refusal
+     * @return empty if the change must wait
+     */
+    Optional<Decision<TokenEvent>> admit(
+            TokenState state,
+            Decision<TokenEvent> decision,
+            Predicate<List<TokenEvent>> mayWrite,
+            Consumer<Optional<Fault>> again) {
+        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _))) {
+            return Optional.of(decision);
+        }
+        TokenState after = state;
+        for (TokenEvent event : events) {
+            after = TokenMachine.evolve(after, event);
+        }
+        Set<ObjectHandle> changed = changed(state, events);
+        TokenFootprint growth = TokenFootprint.between(state, after, changed);
+        if (events.stream().noneMatch(MemoryAdmission::mayBeRefused)) {
+            charges.add(growth);
+        } else if (mustWait(growth, again)) {
+            return Optional.empty();
+        } else if (events.stream().anyMatch(this::isByOverdrawnOwner) || !charges.tryAdd(growth)) {
+            return Optional.of(Decision.refused(Fault.DEVICE_MEMORY));
+        }
+        if (!mayWrite.test(events)) {
+            charges.add(TokenFootprint.between(after, state, changed));
+            return Optional.empty();
+        }
+        return Optional.of(decision);
+    }
+
+    private boolean mustWait(TokenFootprint growth, Consumer<Optional<Fault>> again) {
+        CompletableFuture<Boolean> ready = group.readyFor(Math.max(0, growth.objectBytes()));
+        if (ready.getNow(false)) {
+            return false;
+        }
+        var _ = ready.thenAccept(isReady -> self.tell(new TokenMessage.Internal.Continue(
+                _ -> again.accept(isReady ? Optional.empty() : Optional.of(Fault.DEVICE_ERROR)))));
+        return true;
+    }
+
+    /** Destroying an object is never refused, but leaves a result. Only refusing new objects bounds these results. */
+    private boolean isByOverdrawnOwner(TokenEvent event) {
+        return event instanceof TokenEvent.ObjectsCreated it
+                && charges.isOverdrawnBy(it.cause().request().application().owner());
+    }
+
+    /**
+     * Whatever frees something, takes access away, records a checked PIN or follows a failover is never refused. Each of
+     * these adds little, and is bounded by changes that can be refused.
+     */
+    private static boolean mayBeRefused(TokenEvent event) {
+        return event instanceof TokenEvent.ObjectsCreated
+                || event instanceof TokenEvent.ObjectChanged
+                || event instanceof TokenEvent.KeyRotated
+                || event instanceof TokenEvent.Restoring
+                || event instanceof TokenEvent.EncryptionsReserved
+                || event instanceof TokenEvent.SessionOpened
+                || event instanceof TokenEvent.AllSessionsClosed
+                || event instanceof TokenEvent.PinTryCounted;
+    }
+
+    private static Set<ObjectHandle> changed(TokenState before, List<TokenEvent> events) {
+        Set<ObjectHandle> changed = new HashSet<>();
+        for (TokenEvent event : events) {
+            written(event).forEach(object -> changed.add(object.handle()));
+            if (event instanceof TokenEvent.ObjectDestroyed it) {
+                changed.add(it.object());
+            } else if (dropsAllObjects(event)) {
+                changed.addAll(before.objects().keySet());
+            }
+        }
+        return changed;
+    }
+
+    private static boolean dropsAllObjects(TokenEvent event) {
+        return event instanceof TokenEvent.TokenInitialized
+                || event instanceof TokenEvent.TokenBlanked
+                || event instanceof TokenEvent.Restoring it
+                        && (it.step() instanceof RestoreStep.Begin || it.step() instanceof RestoreStep.Cancel);
+    }
+
+    private static List<StoredObject> written(TokenEvent event) {
+        return switch (event) {
+            case TokenEvent.ObjectsCreated it -> it.objects();
+            case TokenEvent.ObjectChanged it -> List.of(it.object());
+            case TokenEvent.KeyRotated it -> it.objects();
+            case TokenEvent.SealedAgain it -> it.objects();
+            case TokenEvent.Restoring(var _, RestoreStep.Add it) -> it.part().objects();
+            case TokenEvent other -> List.of();
+        };
+    }
+
+    /** The size of the objects that an event contains. */
+    static long writtenBytes(TokenEvent event) {
+        return written(event).stream().mapToLong(StoredObject::bytes).sum();
+    }
+
+    /** Whether a message is too large to join this many waiting changes. Its sender may have stopped waiting. */
+    static boolean overloads(TokenMessage message, int waiting) {
+        long bytes = switch (message) {
+            case TokenMessage.Change(TokenCommand.CreateObjects it, var _) -> bytesOf(it);
+            case TokenMessage.ChangeAttributes it -> Footprint.bytesOf(it.changes());
+            case TokenMessage other -> 0;
+        };
+        return bytes * waiting > BACKLOG_BYTES;
+    }
+
+    private static long bytesOf(TokenCommand.CreateObjects creation) {
+        return creation.objects().stream()
+                .mapToLong(object -> object.withHandle(ObjectHandle.ofToken(1)).bytes())
+                .sum();
+    }
+}

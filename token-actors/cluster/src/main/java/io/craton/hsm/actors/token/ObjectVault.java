@@ -1,0 +1,285 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.seal.LoginKeys;
+import io.craton.hsm.actors.seal.SealContext;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.codec.AttributesCodec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.DataKey;
+import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.crypto.seal.Sealer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens and seals one token's objects. Holds the token's data key, and the decrypted attributes of private objects,
+ * only while an application is logged in. Owned by the token actor; not thread-safe.
+ */
+final class ObjectVault implements AutoCloseable {
+    private enum Part {
+        ATTRIBUTES,
+        MATERIAL
+    }
+
+    private final SlotId slot;
+    private final Sealer transit;
+    private final Sealer publicObjects;
+    private final LoginKeys loginKeys;
+    private final Map<ObjectHandle, Opened> opened = new HashMap<>();
+    private final ObjectIndex index = new ObjectIndex();
+    private boolean publicIndexed;
+    private boolean privateIndexed;
+    private @Nullable DataKey dataKey;
+    private @Nullable Octets openedLoginKey;
+
+    private record Opened(StoredObject stored, Attributes attributes) {}
+
+    ObjectVault(SlotId slot, ClusterKey clusterKey, LoginKeys loginKeys) {
+        this.slot = slot;
+        this.transit = clusterKey.sealer(Purpose.LEASE);
+        this.publicObjects = clusterKey.sealer(Purpose.OBJECT);
+        this.loginKeys = loginKeys;
+    }
+
+    /** Thread-safe. */
+    LoginKeys loginKeys() {
+        return loginKeys;
+    }
+
+    /** The token's data key while somebody is logged in. */
+    Optional<DataKey> dataKey(TokenState state) {
+        follow(state);
+        return Optional.ofNullable(dataKey);
+    }
+
+    /** Reseals new objects from their transit form for storage. */
+    TokenCommand.CreateObjects reseal(TokenCommand.CreateObjects arrived, TokenState state) {
+        return new TokenCommand.CreateObjects(
+                arrived.cause(),
+                arrived.session(),
+                arrived.objects().stream().map(object -> reseal(object, state)).toList(),
+                arrived.by());
+    }
+
+    NewObject reseal(NewObject arrived, TokenState state) {
+        if (arrived.isPrivate() && dataKey(state).isEmpty()) {
+            return arrived;
+        }
+        Octets attributes = arrived.isPrivate()
+                ? keeper(true)
+                        .seal(
+                                openTransit(arrived.attributes(), arrived.uid(), Part.ATTRIBUTES),
+                                context(arrived.uid(), Part.ATTRIBUTES))
+                : arrived.attributes();
+        return new NewObject(
+                arrived.uid(),
+                arrived.isPrivate(),
+                attributes,
+                arrived.material().map(blob -> {
+                    try (Secret material = transit.openSecret(blob, context(arrived.uid(), Part.MATERIAL))
+                            .orElseThrow(
+                                    () -> new IllegalStateException("key material was not sealed by this cluster"))) {
+                        return keeper(arrived.isPrivate()).seal(material, context(arrived.uid(), Part.MATERIAL));
+                    }
+                }));
+    }
+
+    /** The object's attributes; empty for a private object while nobody is logged in. */
+    Optional<Attributes> attributes(StoredObject object, TokenState state) {
+        Optional<Attributes> read = peek(object, state);
+        Opened known = opened.get(object.handle());
+        if (read.isPresent() && (known == null || known.stored() != object)) {
+            forget(object.handle());
+            opened.put(object.handle(), new Opened(object, read.get()));
+            index.add(object.handle(), read.get());
+        }
+        return read;
+    }
+
+    /** Like {@link #attributes}, without adding to the index: the object may belong to a change that is not written. */
+    Optional<Attributes> peek(StoredObject object, TokenState state) {
+        follow(state);
+        Opened known = opened.get(object.handle());
+        if (known != null && known.stored() == object) {
+            return Optional.of(known.attributes());
+        }
+        if (object.isPrivate() && dataKey == null) {
+            return Optional.empty();
+        }
+        byte[] encoded = object.isPrivate()
+                ? openKept(object.attributes(), object)
+                : object.attributes().toByteArray();
+        return Optional.of(AttributesCodec.decode(encoded));
+    }
+
+    private void forget(ObjectHandle handle) {
+        Opened known = opened.remove(handle);
+        if (known != null) {
+            index.remove(handle, known.attributes());
+        }
+    }
+
+    /**
+     * The readable objects that can match {@code wanted}, or empty if no index applies. The first call opens every
+     * object.
+     */
+    Optional<NavigableSet<ObjectHandle>> candidates(Attributes wanted, TokenState state) {
+        follow(state);
+        if (!ObjectIndex.helpsWith(wanted)) {
+            return Optional.empty();
+        }
+        if (!publicIndexed || dataKey != null && !privateIndexed) {
+            state.objects().values().forEach(object -> attributes(object, state));
+            publicIndexed = true;
+            privateIndexed = dataKey != null;
+        }
+        return Optional.of(index.candidates(wanted));
+    }
+
+    /** Updates the cache with the persisted events that led to {@code state}. */
+    void happened(List<TokenEvent> events, TokenState state) {
+        for (TokenEvent event : events) {
+            switch (event) {
+                case TokenEvent.ObjectsCreated it -> it.objects().forEach(object -> reopen(object.handle(), state));
+                case TokenEvent.ObjectChanged it -> reopen(it.object().handle(), state);
+                case TokenEvent.KeyRotated it -> it.objects().forEach(object -> reopen(object.handle(), state));
+                case TokenEvent.ObjectDestroyed it -> forget(it.object());
+                case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ -> forgetAll();
+                case TokenEvent.PinTryCounted _,
+                        TokenEvent.PinTryFailed _,
+                        TokenEvent.PinProved _,
+                        TokenEvent.LoggedIn _,
+                        TokenEvent.LoggedOut _,
+                        TokenEvent.LoggedInForUse _,
+                        TokenEvent.LoginSpent _,
+                        TokenEvent.LockedOut _,
+                        TokenEvent.PinSet _,
+                        TokenEvent.PinUnlocked _,
+                        TokenEvent.TokenConfigured _,
+                        TokenEvent.SessionOpened _,
+                        TokenEvent.SessionClosed _,
+                        TokenEvent.AllSessionsClosed _,
+                        TokenEvent.ApplicationAttached _,
+                        TokenEvent.ApplicationDetached _,
+                        TokenEvent.ApplicationEvicted _,
+                        TokenEvent.SessionEvicted _,
+                        TokenEvent.EncryptionsReserved _,
+                        TokenEvent.KeyStatesChanged _,
+                        TokenEvent.LimitsChanged _,
+                        TokenEvent.Duplicated _,
+                        TokenEvent.UsesReported _,
+                        TokenEvent.SealedAgain _ -> {
+                    // No object changes. Access to private objects is checked when they are read.
+                }
+            }
+        }
+    }
+
+    /** The next search opens every object again. */
+    private void forgetAll() {
+        List.copyOf(opened.keySet()).forEach(this::forget);
+        publicIndexed = false;
+        privateIndexed = false;
+    }
+
+    /** An object that cannot be opened now, or was destroyed in the same write, is only removed from the cache. */
+    private void reopen(ObjectHandle handle, TokenState state) {
+        forget(handle);
+        var _ = state.object(handle).flatMap(object -> attributes(object, state));
+    }
+
+    /** The object's key material, sealed for transit to a lease holder. */
+    Optional<Octets> materialForLease(StoredObject object, TokenState state) {
+        follow(state);
+        return object.material().map(blob -> {
+            byte[] context = context(object.uid(), Part.MATERIAL);
+            try (Secret material = keeper(object.isPrivate())
+                    .openSecret(blob, context)
+                    .orElseThrow(() -> new IllegalStateException("a stored object fails authentication"))) {
+                return transit.seal(material, context);
+            }
+        });
+    }
+
+    /** The object with new attributes. Its privacy and key material do not change. */
+    StoredObject withAttributes(StoredObject object, Attributes attributes, TokenState state) {
+        follow(state);
+        byte[] encoded = AttributesCodec.encode(attributes);
+        Octets kept = object.isPrivate()
+                ? keeper(true).seal(encoded, context(object.uid(), Part.ATTRIBUTES))
+                : Octets.wrap(encoded);
+        return new StoredObject(object.handle(), object.uid(), object.isPrivate(), kept, object.material());
+    }
+
+    /** Loads or drops the data key to match the state. Dropping it also drops the private attributes opened with it. */
+    private void follow(TokenState state) {
+        Octets wanted = state.loginKey().orElse(null);
+        if (wanted == openedLoginKey) {
+            return;
+        }
+        DataKey next = wanted == null ? null : loginKeys.open(wanted);
+        if (next != null && dataKey != null && next.isSameAs(dataKey)) {
+            // The same key, resealed after a cluster key change or another login.
+            next.close();
+        } else {
+            close();
+            dataKey = next;
+        }
+        openedLoginKey = wanted;
+    }
+
+    private Sealer keeper(boolean isPrivate) {
+        if (!isPrivate) {
+            return publicObjects;
+        }
+        if (dataKey == null) {
+            throw new IllegalStateException("no application is logged in");
+        }
+        return dataKey.sealer();
+    }
+
+    private byte[] openTransit(Octets blob, Octets uid, Part part) {
+        return transit.open(blob, context(uid, part))
+                .orElseThrow(() -> new IllegalStateException("attributes were not sealed by this cluster"));
+    }
+
+    private byte[] openKept(Octets blob, StoredObject object) {
+        return keeper(true)
+                .open(blob, context(object.uid(), Part.ATTRIBUTES))
+                .orElseThrow(() -> new IllegalStateException("a stored object fails authentication"));
+    }
+
+    /** Binds a sealed part to its slot and object, so that parts cannot be swapped. */
+    private byte[] context(Octets uid, Part part) {
+        return SealContext.of(slot, uid, part == Part.MATERIAL);
+    }
+
+    @Override
+    public void close() {
+        opened.values().stream()
+                .map(Opened::stored)
+                .filter(StoredObject::isPrivate)
+                .map(StoredObject::handle)
+                .toList()
+                .forEach(this::forget);
+        privateIndexed = false;
+        openedLoginKey = null;
+        if (dataKey != null) {
+            dataKey.close();
+            dataKey = null;
+        }
+    }
+}

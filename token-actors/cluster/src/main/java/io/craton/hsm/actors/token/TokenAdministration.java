@@ -1,0 +1,264 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.ObjectSummary;
+import io.craton.hsm.actors.view.SessionEntry;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.actors.view.TokenDetails.OwnerStatus;
+import io.craton.hsm.actors.view.TokenDetails.PinStatus;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.limit.LimitWarnings;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.token.ApplicationState;
+import io.craton.hsm.core.token.PinRecord;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.TokenState.Identity;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Answers operators' queries about a token. Owned by the token actor, which has confirmed its leadership; not
+ * thread-safe.
+ */
+final class TokenAdministration {
+    /** Maximum entries per reply, which must fit in one message between nodes. */
+    static final int MAX_PAGE = 1_000;
+
+    /** Maximum objects scanned per reply, so that a search with few matches does not block the token. */
+    static final int MAX_SCANNED = 4_096;
+
+    /**
+     * Maximum bytes of labels, IDs and public keys per reply. With the other attributes, the reply stays below the message limit.
+     */
+    private static final int MAX_TEXT_BYTES = 512 * 1024;
+
+    private static final Set<AttributeType> SHOWN = EnumSet.of(
+            AttributeType.CLASS,
+            AttributeType.PRIVATE,
+            AttributeType.LABEL,
+            AttributeType.ID,
+            AttributeType.KEY_TYPE,
+            AttributeType.SENSITIVE,
+            AttributeType.EXTRACTABLE,
+            AttributeType.ENCRYPT,
+            AttributeType.DECRYPT,
+            AttributeType.WRAP,
+            AttributeType.UNWRAP,
+            AttributeType.SIGN,
+            AttributeType.VERIFY,
+            AttributeType.DERIVE,
+            AttributeType.MODULUS_BITS,
+            AttributeType.VALUE_LEN,
+            AttributeType.LOCAL,
+            AttributeType.ENCAPSULATE,
+            AttributeType.DECAPSULATE,
+            AttributeType.EC_PARAMS,
+            AttributeType.PARAMETER_SET,
+            AttributeType.PUBLIC_KEY_INFO,
+            AttributeType.START_DATE,
+            AttributeType.END_DATE,
+            AttributeType.VENDOR_KEY_STATE,
+            AttributeType.VENDOR_DEACTIVATION_TIME,
+            AttributeType.VENDOR_USAGE_LIMITS,
+            AttributeType.VENDOR_FIPS_APPROVED,
+            AttributeType.DESTROYABLE);
+
+    private final ObjectVault vault;
+    private final TokenReader reader;
+    private final PinBackOff backOff;
+    private final ClusterTime time;
+
+    TokenAdministration(ObjectVault vault, TokenReader reader, PinBackOff backOff, ClusterTime time) {
+        this.time = time;
+        this.backOff = backOff;
+        this.vault = vault;
+        this.reader = reader;
+    }
+
+    TokenReply answer(TokenState current, TokenMessage.Administrative message) {
+        TokenState state = shown(current);
+        return switch (message) {
+            case TokenMessage.DescribeToken _ -> new TokenReply.Described(describe(state));
+            case TokenMessage.InspectToken _ -> new TokenReply.Inspected(inspect(state));
+            case TokenMessage.ListApplications it -> applications(state, it);
+            case TokenMessage.ListSessions it -> sessions(state, it);
+            case TokenMessage.ReadStatistics it -> new UsageReader(vault).statistics(state, it);
+            case TokenMessage.ReadBusiest it -> new UsageReader(vault).busiest(state, it);
+            case TokenMessage.ListObjects it -> objects(state, it);
+        };
+    }
+
+    TokenReply answer(TokenState current, TokenMessage.AboutKeys question) {
+        TokenState state = shown(current);
+        return KeyQuestions.answer(new TokenKeys(vault, state, time), question);
+    }
+
+    /** The objects of an unfinished restore must not be counted, listed or rotated. */
+    private static TokenState shown(TokenState state) {
+        return state.identity().isPresent() ? state : TokenState.blank(state.slot());
+    }
+
+    private TokenDetails inspect(TokenState state) {
+        int keys = (int) state.objects().values().stream()
+                .filter(object -> object.material().isPresent())
+                .count();
+        return new TokenDetails(
+                describe(state),
+                keys,
+                status(state, Role.USER),
+                status(state, Role.SECURITY_OFFICER),
+                LimitWarnings.of(state.lifecycles().limits()));
+    }
+
+    private PinStatus status(TokenState state, Role role) {
+        long now = System.nanoTime();
+        return state.identity()
+                .flatMap(identity -> identity.pin(role))
+                .map(pin -> new PinStatus(
+                        pin.triesLeft(),
+                        pin.triesByOwner().keySet().stream()
+                                .map(owner -> new OwnerStatus(
+                                        owner,
+                                        pin.triesOf(owner),
+                                        pin.triesLeftTo(owner),
+                                        backOff.of(role, owner, pin, now).toMillis()))
+                                .toList()))
+                .orElseGet(() -> new PinStatus(TokenLimits.MAX_PIN_TRIES, List.of()));
+    }
+
+    private TokenDescription describe(TokenState state) {
+        Optional<Identity> identity = state.identity();
+        return new TokenDescription(
+                reader.viewOf(state),
+                state.objects().size(),
+                (int) state.objects().values().stream()
+                        .filter(StoredObject::isPrivate)
+                        .count(),
+                state.applications().size(),
+                (int) state.applications().values().stream()
+                        .filter(app -> app.login().isPresent())
+                        .count(),
+                identity.flatMap(Identity::userPin).map(PinRecord::tries).orElse(0),
+                identity.map(Identity::soPin).map(PinRecord::tries).orElse(0));
+    }
+
+    private static TokenReply applications(TokenState state, TokenMessage.ListApplications it) {
+        int limit = Math.clamp(it.limit(), 1, MAX_PAGE);
+        List<ApplicationView> found = state.applications().entrySet().stream()
+                .filter(app -> it.after().isEmpty()
+                        || app.getKey().compareTo(it.after().get()) > 0)
+                .limit(limit + 1L)
+                .map(app -> view(app.getKey(), app.getValue()))
+                .toList();
+        return new TokenReply.Applications(found.subList(0, Math.min(limit, found.size())), found.size() <= limit);
+    }
+
+    private static ApplicationView view(ApplicationId id, ApplicationState app) {
+        return new ApplicationView(
+                id,
+                app.login(),
+                // A residency name starts with the node's name, followed by a slash.
+                app.nodes().stream().map(run -> run.split("/", 2)[0]).distinct().toList(),
+                app.sessions().size(),
+                (int) app.sessions().values().stream()
+                        .filter(readWrite -> readWrite)
+                        .count());
+    }
+
+    private static TokenReply sessions(TokenState state, TokenMessage.ListSessions it) {
+        int limit = Math.clamp(it.limit(), 1, MAX_PAGE);
+        List<SessionEntry> found = state.applications().entrySet().stream()
+                .filter(app -> it.application().isEmpty()
+                        || app.getKey().equals(it.application().get()))
+                .flatMap(app -> app.getValue().sessions().entrySet().stream()
+                        .map((Map.Entry<SessionHandle, Boolean> session) ->
+                                new SessionEntry(session.getKey(), app.getKey(), session.getValue())))
+                .filter(entry -> entry.session().compareTo(it.after()) > 0)
+                .sorted(Comparator.comparing(SessionEntry::session))
+                .limit(limit + 1L)
+                .toList();
+        return new TokenReply.Sessions(found.subList(0, Math.min(limit, found.size())), found.size() <= limit);
+    }
+
+    private TokenReply objects(TokenState state, TokenMessage.ListObjects it) {
+        if (!state.hasSession(it.application(), it.session())) {
+            return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
+        }
+        int limit = Math.clamp(it.limit(), 1, MAX_PAGE);
+        String part = it.labelPart().toLowerCase(Locale.ROOT);
+        NavigableSet<ObjectHandle> candidates = vault.candidates(it.wanted(), state)
+                .orElseGet(() -> state.objects().navigableKeySet());
+        Iterator<ObjectHandle> rest = candidates.tailSet(it.after(), false).iterator();
+        List<ObjectSummary> found = new ArrayList<>();
+        ObjectHandle reached = it.after();
+        int text = 0;
+        for (int looked = 0;
+                rest.hasNext() && looked < MAX_SCANNED && found.size() < limit && text < MAX_TEXT_BYTES;
+                looked++) {
+            reached = rest.next();
+            Optional<Attributes> seen = reader.seenBy(it.application(), reached, state)
+                    .filter(attributes -> attributes.matches(it.wanted()) && hasLabel(attributes, part));
+            if (seen.isPresent()) {
+                found.add(new ObjectSummary(
+                        reached,
+                        shown(state.lifecycles()
+                                .states()
+                                .overlayWithOriginals(
+                                        reached, state.lifecycles().limits().shown(reached, seen.get())))));
+                text += length(seen.get(), AttributeType.LABEL)
+                        + length(seen.get(), AttributeType.ID)
+                        + state.lifecycles()
+                                .limits()
+                                .key(reached)
+                                .limits()
+                                .text()
+                                .length()
+                        + length(seen.get(), AttributeType.PUBLIC_KEY_INFO);
+            }
+        }
+        return new TokenReply.Objects(List.copyOf(found), reached, !rest.hasNext());
+    }
+
+    private static int length(Attributes attributes, AttributeType type) {
+        return attributes.bytes(type).map(octets -> octets.length()).orElse(0);
+    }
+
+    private static boolean hasLabel(Attributes attributes, String part) {
+        return part.isEmpty()
+                || attributes
+                        .bytes(AttributeType.LABEL)
+                        .map(label -> new String(label.toByteArray(), StandardCharsets.UTF_8))
+                        .filter(label -> label.toLowerCase(Locale.ROOT).contains(part))
+                        .isPresent();
+    }
+
+    private static Attributes shown(Attributes all) {
+        Attributes.Builder some = Attributes.builder();
+        all.forEach((type, value) -> {
+            if (SHOWN.contains(type)) {
+                some.put(type, value);
+            }
+        });
+        return some.build();
+    }
+}

@@ -1,0 +1,28 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.shard.ShardMessage;
+import io.craton.hsm.actors.shard.SlotBehavior;
+import io.craton.hsm.actors.shard.Tenure;
+import io.craton.hsm.core.id.SlotId;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** What the leader of a token group runs: an actor for each slot that is used, and the list of these slots. */
+public record TokenBehavior(TokenEnvironment environment) implements SlotBehavior<TokenMessage> {
+    @Override
+    public Behavior<TokenMessage> create(SlotId slot, Tenure tenure, ActorContext<ShardMessage> guardian) {
+        return TokenActor.create(environment, slot, environment.consensus().groupOf(slot), tenure);
+    }
+
+    @Override
+    public boolean answerForGroup(TokenMessage message, int group, long term) {
+        if (message instanceof TokenMessage.ListSlots(ActorRef<TokenReply> replyTo)) {
+            environment.directory().answer(group, term, replyTo);
+            return true;
+        }
+        return false;
+    }
+}

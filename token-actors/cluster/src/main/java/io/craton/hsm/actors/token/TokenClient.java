@@ -1,0 +1,221 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.shard.NoMajorityException;
+import io.craton.hsm.actors.shard.ShardRouter;
+import io.craton.hsm.actors.view.TokenSlots;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.usage.UsageReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends requests to the leader of a token's group. Retries until the leader answers, the deadline passes, or this node
+ * is known to have no majority. Thread-safe.
+ */
+public final class TokenClient {
+    private static final Logger LOG = LoggerFactory.getLogger(TokenClient.class);
+
+    /** How often {@link #awaitWithMajority} checks that there is still a majority. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** The timeout of one request. A caller with a later deadline retries, here or on another node. */
+    private static final Duration ROUND = Duration.ofSeconds(30);
+
+    /** More than all connections of a node have under way, and a small part of what the router accepts. */
+    private static final int BUSY_REQUESTS = 1_024;
+
+    private final Consensus consensus;
+    private final ShardRouter<TokenMessage> router;
+    private final TokenDirectory directory;
+
+    public TokenClient(Consensus consensus, ShardRouter<TokenMessage> router, TokenDirectory directory) {
+        this.consensus = consensus;
+        this.router = router;
+        this.directory = directory;
+    }
+
+    public TokenDirectory directory() {
+        return directory;
+    }
+
+    /** Asks the leader of each group once. Blocks until all have answered, or until the deadline. */
+    public TokenSlots slots(long deadlineNanos) {
+        Map<SlotId, CompletionStage<TokenReply>> asked = new TreeMap<>();
+        firstSlots().forEach(first -> asked.put(first, askLater(first, deadlineNanos, TokenMessage.ListSlots::new)));
+        List<SlotId> found = new ArrayList<>();
+        List<SlotId> silent = new ArrayList<>();
+        asked.forEach((first, reply) -> {
+            if (answer(reply, deadlineNanos) instanceof TokenReply.Slots(List<SlotId> slots)) {
+                found.addAll(slots);
+            } else {
+                List<SlotId> known = slotsKnownHere(consensus.groupOf(first));
+                silent.addAll(known.isEmpty() ? List.of(first) : known);
+            }
+        });
+        return new TokenSlots(found, silent);
+    }
+
+    /** Passes on the slots that may hold a token, whenever the leader of their group answers. Does not block. */
+    public void findSlots(Consumer<SlotId> found) {
+        for (SlotId first : firstSlots()) {
+            var _ = askUntilAnswered(first, TokenMessage.ListSlots::new).thenAccept(reply -> {
+                if (reply instanceof TokenReply.Slots(List<SlotId> slots)) {
+                    slots.forEach(found);
+                }
+            });
+        }
+    }
+
+    /** The slots that have had a token according to this node's replicas, which may be behind or unreadable. */
+    public List<SlotId> slotsKnownHere() {
+        return IntStream.rangeClosed(1, consensus.tokenGroups())
+                .boxed()
+                .flatMap(group -> slotsKnownHere(group).stream())
+                .toList();
+    }
+
+    private List<SlotId> slotsKnownHere(int group) {
+        try {
+            return directory.written(group);
+        } catch (RuntimeException e) {
+            LOG.debug("cannot read the replica of group {}: {}", group, e.toString());
+            return List.of();
+        }
+    }
+
+    /** One slot of each group that has any, to address the group's leader. */
+    private List<SlotId> firstSlots() {
+        return IntStream.rangeClosed(1, consensus.tokenGroups())
+                .boxed()
+                .flatMap(group -> directory.slotsOf(group).stream().limit(1))
+                .toList();
+    }
+
+    public CompletionStage<TokenReply> askLater(
+            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
+        return router.ask(consensus.groupOf(slot), slot.value(), message, deadlineNanos);
+    }
+
+    /** Retries until there is a reply, even without a majority. Fails only if this node stops. */
+    public CompletionStage<TokenReply> askUntilAnswered(
+            SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
+        return router.<TokenReply>askPatiently(
+                        consensus.groupOf(slot), slot.value(), message, System.nanoTime() + ROUND.toNanos())
+                .exceptionallyCompose(failure -> failure instanceof TimeoutException
+                        ? askUntilAnswered(slot, message)
+                        : CompletableFuture.failedStage(failure));
+    }
+
+    /** Completes when the token has counted the report, now or earlier. */
+    public CompletionStage<TokenReply> report(SlotId slot, UsageReport report) {
+        return askUntilAnswered(slot, replyTo -> new TokenMessage.Change(new TokenCommand.ReportUses(report), replyTo));
+    }
+
+    /** Whether optional requests should be left out, because they could displace others. */
+    public boolean isBusy() {
+        return router.status().underWay() > BUSY_REQUESTS;
+    }
+
+    public boolean isWithoutMajority(SlotId slot) {
+        return consensus.isWithoutMajority(consensus.groupOf(slot));
+    }
+
+    /** The fault to report when a token does not answer. */
+    public Fault noAnswerFault(SlotId slot) {
+        return isWithoutMajority(slot) ? Fault.NO_MAJORITY : Fault.DEVICE_ERROR;
+    }
+
+    /**
+     * Sends a request and waits. Returns {@code NO_MAJORITY} if this node has no majority, and {@code DEVICE_ERROR} on
+     * timeout. A call with a long deadline, such as key generation, waits only one round and then gets {@code
+     * NO_MAJORITY}, so that the client tries another node.
+     */
+    public TokenReply ask(SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
+        long latest = System.nanoTime() + ROUND.toNanos();
+        if (deadlineNanos - latest <= 0) {
+            return answer(askLater(slot, deadlineNanos, message), deadlineNanos);
+        }
+        TokenReply reply = answer(askLater(slot, latest, message), latest);
+        return System.nanoTime() - latest >= 0 && reply.equals(new TokenReply.Refusal(Fault.DEVICE_ERROR))
+                ? new TokenReply.Refusal(Fault.NO_MAJORITY)
+                : reply;
+    }
+
+    /** Waits for a reply, with the same faults. */
+    public TokenReply answer(CompletionStage<TokenReply> asked, long deadlineNanos) {
+        try {
+            return await(asked.toCompletableFuture(), deadlineNanos);
+        } catch (TimeoutException e) {
+            return new TokenReply.Refusal(Fault.DEVICE_ERROR);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof NoMajorityException) {
+                return new TokenReply.Refusal(Fault.NO_MAJORITY);
+            }
+            LOG.warn("a request to a token failed: {}", String.valueOf(e.getCause()));
+            return new TokenReply.Refusal(Fault.DEVICE_ERROR);
+        }
+    }
+
+    /** Waits for a result that needs a majority, until the deadline or until the majority is lost. */
+    public <T> T awaitWithMajority(SlotId slot, Future<T> future, long deadlineNanos)
+            throws TimeoutException, ExecutionException {
+        return awaitUnless(() -> isWithoutMajority(slot), future, deadlineNanos);
+    }
+
+    /** Waits for a result that concerns several tokens, until the deadline or until no group has a majority. */
+    public <T> T awaitWithAnyMajority(Future<T> future, long deadlineNanos)
+            throws TimeoutException, ExecutionException {
+        return awaitUnless(
+                () -> IntStream.rangeClosed(1, consensus.tokenGroups()).allMatch(consensus::isWithoutMajority),
+                future,
+                deadlineNanos);
+    }
+
+    private static <T> T awaitUnless(BooleanSupplier isHopeless, Future<T> future, long deadlineNanos)
+            throws TimeoutException, ExecutionException {
+        while (true) {
+            long nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
+            boolean isLast = deadlineNanos - nextPoll <= 0;
+            try {
+                return await(future, isLast ? deadlineNanos : nextPoll);
+            } catch (TimeoutException e) {
+                if (isLast
+                        || isHopeless.getAsBoolean()
+                        || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Waits for a future until the deadline. An interrupt counts as the deadline. */
+    public static <T> T await(Future<T> future, long deadlineNanos) throws TimeoutException, ExecutionException {
+        try {
+            return future.get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TimeoutException("interrupted");
+        }
+    }
+}

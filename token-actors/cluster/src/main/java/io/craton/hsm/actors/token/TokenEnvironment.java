@@ -1,0 +1,40 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
+import io.craton.hsm.actors.memory.NodeMemory;
+import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The dependencies shared by a node's token actors.
+ *
+ * @param nodes supplies the names of the current nodes
+ * @param edges finds a node's edge actor by node name
+ * @param keyPolicy supplies the effective key policy
+ * @param pinIterations PBKDF2 iterations for newly set PINs
+ * @param isOperational see {@link io.craton.hsm.core.hsm.HsmService#isOperational}
+ */
+public record TokenEnvironment(
+        Consensus consensus,
+        CryptoModule crypto,
+        ClusterKey clusterKey,
+        CryptoDispatcher dispatcher,
+        EndedSessions endedSessions,
+        LoginSecretService loginSecrets,
+        NodeMemory memory,
+        TokenDirectory directory,
+        Supplier<List<String>> nodes,
+        Function<String, ActorRef<EdgeMessage>> edges,
+        Supplier<KeyPolicy> keyPolicy,
+        int pinIterations,
+        ClusterTime time,
+        BooleanSupplier isOperational) {}

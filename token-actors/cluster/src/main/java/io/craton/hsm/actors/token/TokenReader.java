@@ -1,0 +1,344 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.access.RelatedObjects;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.hsm.TokenView.PinStanding;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.token.ContextLogins;
+import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.EncryptionLedger;
+import io.craton.hsm.core.token.KeyStateDecisions;
+import io.craton.hsm.core.token.PinRecord;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.core.token.TokenMachine;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.TokenState.Identity;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes the replies to a token's read requests. Owned by the token actor, which has confirmed its leadership; not
+ * thread-safe.
+ */
+final class TokenReader {
+    private static final Logger LOG = LoggerFactory.getLogger(TokenReader.class);
+
+    private final long term;
+    private final ObjectVault vault;
+    private final Revocations revocations;
+    private final Supplier<KeyPolicy> keyPolicy;
+
+    TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyPolicy> keyPolicy) {
+        this.term = term;
+        this.vault = vault;
+        this.revocations = revocations;
+        this.keyPolicy = keyPolicy;
+    }
+
+    TokenReply view(TokenState state, Optional<ApplicationId> application) {
+        return new TokenReply.Viewed(application
+                .map(it -> viewOf(state, pin -> pin.triesLeftTo(it.owner())))
+                .orElseGet(() -> viewOf(state)));
+    }
+
+    TokenView viewOf(TokenState state) {
+        return viewOf(state, PinRecord::triesLeft);
+    }
+
+    private static TokenView viewOf(TokenState state, ToIntFunction<PinRecord> triesLeft) {
+        Optional<Identity> identity = state.identity();
+        return new TokenView(
+                state.slot(),
+                identity.isPresent(),
+                identity.map(Identity::label).orElse(""),
+                identity.map(Identity::serial).orElse(""),
+                identity.flatMap(Identity::userPin).isPresent(),
+                identity.flatMap(Identity::userPin)
+                        .map(pin -> standing(pin, triesLeft))
+                        .orElse(PinStanding.CLEAR),
+                identity.map(Identity::soPin)
+                        .map(pin -> standing(pin, triesLeft))
+                        .orElse(PinStanding.CLEAR),
+                state.sessionCount(),
+                state.readWriteSessionCount(),
+                TokenLimits.MAX_SESSIONS,
+                Math.max(TokenLimits.MIN_PIN_BYTES, state.minPinBytes()),
+                TokenLimits.MAX_PIN_BYTES,
+                state.stamp());
+    }
+
+    /** The object's attributes, if there is one and the application may see it. */
+    Optional<Attributes> seenBy(ApplicationId application, ObjectHandle handle, TokenState state) {
+        boolean asUser = isUser(state, application);
+        return state.object(handle)
+                .filter(object -> visible(object, asUser))
+                .flatMap(object -> vault.attributes(object, state));
+    }
+
+    private static PinStanding standing(PinRecord pin, ToIntFunction<PinRecord> triesLeft) {
+        return switch (triesLeft.applyAsInt(pin)) {
+            case 0 -> PinStanding.LOCKED;
+            case 1 -> PinStanding.FINAL_TRY;
+            default -> pin.tries() > 0 ? PinStanding.COUNT_LOW : PinStanding.CLEAR;
+        };
+    }
+
+    TokenReply session(TokenState state, TokenMessage.ReadSession it) {
+        return state.hasSession(it.application(), it.session())
+                ? facts(state, it.application(), it.session())
+                : new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
+    }
+
+    private TokenReply.SessionFacts facts(TokenState state, ApplicationId application, SessionHandle session) {
+        return new TokenReply.SessionFacts(
+                state.isReadWrite(application, session), state.login(application), term, state.stamp());
+    }
+
+    /** The reply to an attach request. The session may have been closed in the same write. */
+    TokenReply attached(TokenState state, TokenMessage.AttachSession it, Decision<TokenEvent> decision) {
+        if (decision instanceof Decision.Refused<TokenEvent>(Fault fault)) {
+            return new TokenReply.Refusal(fault);
+        }
+        return state.application(it.application())
+                .filter(application -> application.sessions().containsKey(it.session()))
+                .<TokenReply>map(application -> new TokenReply.Attached(
+                        facts(state, it.application(), it.session()),
+                        it.wantsAll() ? List.copyOf(application.sessions().keySet()) : List.of()))
+                .orElseGet(() -> new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID));
+    }
+
+    /**
+     * The reply to a reservation of encryptions. Logs a warning when a key's last block is handed out.
+     *
+     * @param state includes the reservation
+     */
+    TokenReply reserved(TokenState state, Decision<TokenEvent> decision) {
+        return switch (decision) {
+            case Decision.Refused<TokenEvent>(Fault fault) -> new TokenReply.Refusal(fault);
+            case Decision.Accepted<TokenEvent>(List<TokenEvent> events, var _)
+            when events.getFirst() instanceof TokenEvent.EncryptionsReserved it
+                    && it.key().equals(EncryptionLedger.ANY_KEY) ->
+                state.encryptions()
+                        .exhaustedKeys(TokenLimits.MAX_ENCRYPTIONS)
+                        .<TokenReply>map(exhausted -> new TokenReply.ReservedForAnyKey(it.count(), exhausted))
+                        .orElseGet(() -> new TokenReply.Refusal(Fault.KEY_EXHAUSTED));
+            case Decision.Accepted<TokenEvent>(List<TokenEvent> events, var _)
+            when events.getFirst() instanceof TokenEvent.EncryptionsReserved it -> {
+                if (state.encryptions().isExhausted(it.key(), TokenLimits.MAX_ENCRYPTIONS)) {
+                    LOG.warn(
+                            "slot {}: a key is about to reach its limit of AES-GCM encryptions",
+                            state.slot().value());
+                }
+                yield new TokenReply.Reserved(it.count());
+            }
+            case Decision<TokenEvent> other -> throw new IllegalStateException("nothing was reserved: " + other);
+        };
+    }
+
+    TokenReply find(TokenState state, TokenMessage.FindObjects it) {
+        return find(state, it, _ -> true);
+    }
+
+    /** @param grants the text of each grant of the application */
+    TokenReply findGranted(TokenState state, TokenMessage.FindObjects it, List<String> grants) {
+        AccessPolicy policy;
+        try {
+            policy = new AccessPolicy(grants.stream().map(Grant::parse).toList(), Rates.UNLIMITED);
+        } catch (IllegalArgumentException e) {
+            return new TokenReply.Refusal(Fault.ARGUMENTS_BAD);
+        }
+        Function<Attributes, Stream<Attributes>> search = wanted ->
+                matching(state, it.application(), wanted, FoundObjects.START).map(Match::attributes);
+        return find(state, it, object -> RelatedObjects.isVisible(policy, state.slot(), object, search));
+    }
+
+    private TokenReply find(TokenState state, TokenMessage.FindObjects it, Predicate<Attributes> isGranted) {
+        if (!state.hasSession(it.application(), it.session())) {
+            return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
+        }
+        return new TokenReply.Found(matching(state, it.application(), it.wanted(), it.after())
+                .filter(match -> isGranted.test(match.attributes()))
+                .limit(Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND))
+                .map(Match::handle)
+                .toList());
+    }
+
+    private record Match(ObjectHandle handle, Attributes attributes) {}
+
+    private Stream<Match> matching(TokenState state, ApplicationId application, Attributes wanted, ObjectHandle after) {
+        boolean asUser = isUser(state, application);
+        NavigableSet<ObjectHandle> candidates =
+                vault.candidates(wanted, state).orElseGet(() -> state.objects().navigableKeySet());
+        return candidates.tailSet(after, false).stream()
+                .flatMap(handle -> state
+                        .object(handle)
+                        .filter(object -> visible(object, asUser))
+                        .flatMap(object -> vault.attributes(object, state))
+                        .filter(attributes -> attributes.matches(wanted))
+                        .map(attributes -> new Match(handle, attributes))
+                        .stream());
+    }
+
+    TokenReply renew(TokenState state, TokenMessage.RenewLease it) {
+        long grant = revocations.granted(it.node(), it.heldStamp());
+        return new TokenReply.Renewed(term, state.stamp(), grant);
+    }
+
+    KeyStateDecisions keyStates(TokenState state) {
+        return new KeyStateDecisions(state, object -> vault.peek(object, state));
+    }
+
+    TokenReply keyState(TokenState state, ObjectHandle key) {
+        return keyStates(state)
+                .status(key)
+                .<TokenReply>map(TokenReply.KeyStateRead::new)
+                .orElseGet(() -> new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID));
+    }
+
+    TokenReply lease(TokenState state, TokenMessage.LeaseKeyState it) {
+        revocations.granted(it.node(), it.heldStamp());
+        return new TokenReply.LeasedKeyState(
+                it.key(),
+                state.lifecycles().states().of(it.key()).validity(),
+                !state.lifecycles().limits().key(it.key()).limits().isEmpty(),
+                term,
+                state.stamp());
+    }
+
+    /** The object with a lease. */
+    TokenReply lease(TokenState state, TokenMessage.LeaseObject it) {
+        TokenReply reply = object(state, it, true);
+        if (reply instanceof TokenReply.LeasedObject) {
+            revocations.granted(it.node(), it.heldStamp());
+        }
+        return reply;
+    }
+
+    /** The object without a lease. */
+    TokenReply object(TokenState state, TokenMessage.LeaseObject it) {
+        return object(state, it, false);
+    }
+
+    /** A CKA_ALWAYS_AUTHENTICATE key is returned without its material; see {@link #lend}. */
+    private TokenReply object(TokenState state, TokenMessage.LeaseObject it, boolean granted) {
+        return object(
+                state,
+                it.application(),
+                it.session(),
+                it.object(),
+                granted,
+                attributes -> !attributes.flag(AttributeType.ALWAYS_AUTHENTICATE));
+    }
+
+    /** The key with its material, if the PIN was given for this use. */
+    TokenReply lend(TokenState state, TokenMessage.LendKey it) {
+        boolean mayUse = ContextLogins.valid(
+                        state, it.application(), it.session(), it.key(), it.use(), System.currentTimeMillis())
+                .isPresent();
+        return mayUse
+                ? object(state, it.application(), it.session(), it.key(), false, _ -> true)
+                : new TokenReply.Refusal(Fault.USER_NOT_LOGGED_IN);
+    }
+
+    private TokenReply object(
+            TokenState state,
+            ApplicationId application,
+            SessionHandle session,
+            ObjectHandle handle,
+            boolean granted,
+            Predicate<Attributes> withMaterial) {
+        if (!state.hasSession(application, session)) {
+            return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
+        }
+        Optional<StoredObject> object =
+                state.object(handle).filter(found -> visible(found, isUser(state, application)));
+        if (object.isEmpty()) {
+            return new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID);
+        }
+        Attributes attributes = withLimits(object.get(), state);
+        return new TokenReply.LeasedObject(
+                handle,
+                granted,
+                object.get().uid(),
+                state.lifecycles().states().overlay(handle, attributes),
+                withMaterial.test(attributes) ? vault.materialForLease(object.get(), state) : Optional.empty(),
+                state.login(application),
+                term,
+                state.stamp());
+    }
+
+    /**
+     * Decides an attribute change: checks the object rules against the current attributes, then runs the state machine.
+     */
+    Decision<TokenEvent> changed(TokenState state, TokenMessage.ChangeAttributes it, long nowMillis) {
+        Decision<TokenEvent> earlier = TokenMachine.decide(state, new TokenCommand.FindResult(it.cause()));
+        if (!(earlier instanceof Decision.Accepted<TokenEvent>)) {
+            return earlier;
+        }
+        ApplicationId application = it.cause().request().application();
+        Optional<StoredObject> object =
+                state.object(it.object()).filter(found -> visible(found, isUser(state, application)));
+        if (object.isEmpty()) {
+            return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
+        }
+        Attributes current = withLimits(object.get(), state);
+        KeyValidity validity = KeyValidity.of(state.lifecycles().states().overlayWithOriginals(it.object(), current));
+        Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
+                .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
+                        .or(() -> keyPolicy.get().checkChange(current, next))
+                        .or(() -> KeyDates.checkChange(current, next))
+                        .or(() -> validity.checkChange(current, next, nowMillis))
+                        .map(rule -> Outcome.<Attributes>refused(rule.fault()))
+                        .orElseGet(() -> Outcome.done(next)));
+        return switch (changed) {
+            case Outcome.Refused<Attributes>(Fault fault) -> Decision.refused(fault);
+            case Outcome.Done<Attributes>(Attributes next) ->
+                TokenMachine.decide(
+                        state,
+                        new TokenCommand.ChangeObject(
+                                it.cause(), it.session(), vault.withAttributes(object.get(), next, state)));
+        };
+    }
+
+    private Attributes withLimits(StoredObject object, TokenState state) {
+        return state.lifecycles()
+                .limits()
+                .shown(object.handle(), vault.attributes(object, state).orElseThrow());
+    }
+
+    private static boolean visible(StoredObject object, boolean asUser) {
+        return asUser || !object.isPrivate();
+    }
+
+    private static boolean isUser(TokenState state, ApplicationId application) {
+        return state.login(application).equals(Optional.of(Role.USER));
+    }
+}

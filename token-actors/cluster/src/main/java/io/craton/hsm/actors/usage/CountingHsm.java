@@ -1,0 +1,52 @@
+package io.craton.hsm.actors.usage;
+
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+
+/**
+ * Counts every successful request that uses a key. A multi-part operation counts once, when it begins. A change that
+ * returns the result of an earlier attempt does not count again. Thread-safe.
+ */
+public final class CountingHsm extends ForwardingHsm {
+    private final KeyUseCollector uses;
+
+    public CountingHsm(HsmService next, KeyUseCollector uses) {
+        super(next);
+        this.uses = uses;
+    }
+
+    @Override
+    public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
+        Outcome<R> outcome = next.ask(call, request);
+        if (outcome.isDone() && !call.retry().isSet()) {
+            count(call, request);
+        }
+        return outcome;
+    }
+
+    private void count(Call call, HsmRequest<?> request) {
+        if (request instanceof HsmRequest.WithKey it) {
+            count(call, it.session(), it.use().key());
+            for (ObjectHandle other : it.use().parameters().otherKeys()) {
+                count(call, it.session(), other);
+            }
+            if (it instanceof HsmRequest.WrapKey wrap) {
+                count(call, wrap.session(), wrap.key());
+            }
+        } else if (request instanceof HsmRequest.DigestKey it) {
+            count(call, it.session(), it.key());
+        }
+    }
+
+    private void count(Call call, SessionHandle session, ObjectHandle key) {
+        if (!key.equals(OperationSpec.NO_KEY)) {
+            uses.count(session.slot(), key, call.names());
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.craton.hsm.actors.view;
+
+import io.craton.hsm.core.hsm.TokenView;
+
+/**
+ * The information about a token that operators can see without its PIN.
+ *
+ * @param objects token objects, including private ones
+ * @param logins applications that are logged in
+ * @param userPinFailures failed attempts since the last correct PIN
+ */
+public record TokenDescription(
+        TokenView view,
+        int objects,
+        int privateObjects,
+        int applications,
+        int logins,
+        int userPinFailures,
+        int soPinFailures) {}

@@ -1,0 +1,436 @@
+package io.craton.hsm.actors.wire;
+
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.Serializer;
+import io.craton.hsm.actors.access.RateReport;
+import io.craton.hsm.actors.admin.AdminMessage;
+import io.craton.hsm.actors.admin.AdminReply;
+import io.craton.hsm.actors.admin.MembersAnswer;
+import io.craton.hsm.actors.admin.NewNode;
+import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.actors.admin.QuestionActor;
+import io.craton.hsm.actors.agreed.AgreedMessage;
+import io.craton.hsm.actors.agreed.AgreedReply;
+import io.craton.hsm.actors.agreed.RevisionActor;
+import io.craton.hsm.actors.message.WireLimits;
+import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.shard.NotLeader;
+import io.craton.hsm.actors.shard.ToSlot;
+import io.craton.hsm.actors.time.ClusterClock;
+import io.craton.hsm.actors.token.LoginSecretService;
+import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.DueRotation;
+import io.craton.hsm.actors.view.KeySummary;
+import io.craton.hsm.actors.view.ObjectSummary;
+import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.actors.view.SessionEntry;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.actors.view.TokenUsage;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.Limit;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitWarnings;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.UseBlock;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.rotation.KeyVersion;
+import io.craton.hsm.core.rotation.RotationRefusal;
+import io.craton.hsm.core.rotation.RotationSchedule;
+import io.craton.hsm.core.rotation.Successor;
+import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.RotationCommand;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.usage.DailyCounts;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.KeyTotals;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The classes allowed in messages between nodes, and their numbers. A released number is never reassigned, and the
+ * components of a released record never change. Immutable.
+ */
+public final class MessageRegistry {
+    /** Lower numbers belong to Kryo's boxed primitives. */
+    static final int FIRST_NUMBER = 16;
+
+    /** A class and its number. */
+    public record Entry(int number, Class<?> type) {}
+
+    /** 16 to 99: values within messages. */
+    private static final List<Entry> VALUES = List.of(
+            new Entry(16, String.class),
+            new Entry(17, byte[].class),
+            new Entry(18, Octets.class),
+            new Entry(19, Attributes.class),
+            new Entry(20, Optional.class),
+            new Entry(21, List.class),
+            new Entry(22, ActorRef.class),
+            new Entry(30, ApplicationId.class),
+            new Entry(31, RequestId.class),
+            new Entry(32, SlotId.class),
+            new Entry(33, SessionHandle.class),
+            new Entry(34, ObjectHandle.class),
+            new Entry(40, Role.class),
+            new Entry(41, Fault.class),
+            new Entry(42, Outcome.Unit.class),
+            new Entry(43, Outcome.Done.class),
+            new Entry(44, Outcome.Refused.class),
+            new Entry(50, Mechanism.class),
+            new Entry(51, Operation.class),
+            new Entry(52, AttributeType.class),
+            new Entry(53, ObjectClass.class),
+            new Entry(54, KeyType.class));
+
+    /** 100 to 199: routing. */
+    private static final List<Entry> ROUTING = List.of(new Entry(100, ToSlot.class), new Entry(101, NotLeader.class));
+
+    /** 200 to 299: token requests and replies. */
+    private static final List<Entry> TOKEN = List.of(
+            new Entry(200, TokenMessage.Change.class),
+            new Entry(201, TokenMessage.InitializeToken.class),
+            new Entry(202, TokenMessage.LogIn.class),
+            new Entry(203, TokenMessage.SetUserPin.class),
+            new Entry(204, TokenMessage.ChangePin.class),
+            new Entry(205, TokenMessage.ChangeAttributes.class),
+            new Entry(206, TokenMessage.View.class),
+            new Entry(950, TokenMessage.ListSlots.class),
+            new Entry(951, TokenReply.Slots.class),
+            new Entry(207, TokenMessage.FindObjects.class),
+            new Entry(208, TokenMessage.ReadSession.class),
+            new Entry(209, TokenMessage.LeaseObject.class),
+            new Entry(210, TokenMessage.RenewLease.class),
+            new Entry(211, TokenMessage.ConfirmRevocation.class),
+            new Entry(212, TokenMessage.AttachSession.class),
+            new Entry(213, TokenMessage.GiveBackLease.class),
+            new Entry(214, TokenMessage.SealAgain.class),
+            new Entry(215, TokenMessage.AttachApplication.class),
+            new Entry(216, TokenMessage.LogInForUse.class),
+            new Entry(217, TokenMessage.LendKey.class),
+            new Entry(218, TokenMessage.ReserveEncryptions.class),
+            // Commands that other nodes may send directly. The others are created on the token's node.
+            new Entry(220, TokenCommand.OpenSession.class),
+            new Entry(221, TokenCommand.CloseSession.class),
+            new Entry(222, TokenCommand.CloseAllSessions.class),
+            new Entry(223, TokenCommand.LogOut.class),
+            new Entry(225, TokenCommand.Detach.class),
+            new Entry(226, TokenCommand.CreateObjects.class),
+            new Entry(227, TokenCommand.DestroyObject.class),
+            new Entry(228, TokenCommand.SpendLogin.class),
+            new Entry(229, TokenCommand.FindResult.class),
+            new Entry(230, TokenEvent.Cause.class),
+            new Entry(231, NewObject.class),
+            new Entry(232, TokenCommand.End.class),
+            new Entry(236, TokenMessage.LeaseSearch.class),
+            new Entry(237, TokenMessage.ConfirmInvalidation.class),
+            new Entry(240, TokenReply.Answer.class),
+            new Entry(241, TokenReply.Refusal.class),
+            new Entry(242, TokenReply.Viewed.class),
+            new Entry(243, TokenReply.Found.class),
+            new Entry(244, TokenReply.SessionFacts.class),
+            new Entry(245, TokenReply.LeasedObject.class),
+            new Entry(246, TokenReply.Renewed.class),
+            new Entry(247, TokenReply.Attached.class),
+            new Entry(248, TokenReply.SealedAgain.class),
+            new Entry(249, TokenReply.Reserved.class),
+            new Entry(250, Result.Nothing.class),
+            new Entry(251, Result.Session.class),
+            new Entry(252, Result.Objects.class),
+            new Entry(253, TokenReply.Repeated.class),
+            new Entry(255, TokenReply.ReservedForAnyKey.class),
+            new Entry(256, TokenReply.LeasedSearch.class),
+            new Entry(257, SearchGrant.class),
+            new Entry(260, TokenView.class),
+            new Entry(261, TokenView.PinStanding.class),
+            new Entry(271, TokenCommand.ReportUses.class),
+            new Entry(272, TokenMessage.ReadStatistics.class),
+            new Entry(273, TokenMessage.ReadBusiest.class),
+            new Entry(274, TokenReply.Statistics.class),
+            new Entry(275, TokenReply.Busiest.class),
+            new Entry(276, KeyUser.class),
+            new Entry(277, UserAndTime.class),
+            new Entry(278, UseCount.class),
+            new Entry(279, UsageReport.class),
+            new Entry(280, UsageReport.Entry.class),
+            new Entry(281, KeyStatistics.class),
+            new Entry(282, KeyTotals.class),
+            new Entry(283, KeyHistory.class),
+            new Entry(284, DailyCounts.class),
+            new Entry(285, DailyCounts.Day.class),
+            new Entry(286, TokenUsage.class),
+            new Entry(287, TokenUsage.Key.class),
+            new Entry(288, TokenUsage.User.class));
+
+    /** 300 to 399: sessions and the edge. */
+    private static final List<Entry> SESSION = List.of(
+            new Entry(300, EdgeMessage.Revoke.class),
+            new Entry(301, EdgeMessage.Evict.class),
+            new Entry(302, EdgeMessage.Settled.class),
+            new Entry(305, EdgeMessage.Invalidate.class),
+            new Entry(306, Invalidation.class),
+            new Entry(330, TokenMessage.FindGranted.class),
+            new Entry(331, RateReport.class),
+            new Entry(332, RateReport.Taken.class));
+
+    /** 400 to 499: administration. */
+    private static final List<Entry> ADMIN = List.of(
+            new Entry(400, AdminMessage.DescribeNode.class),
+            new Entry(401, AdminMessage.TransferLeadership.class),
+            new Entry(402, AdminMessage.Drain.class),
+            new Entry(403, AdminMessage.AddNode.class),
+            new Entry(404, AdminMessage.RemoveNode.class),
+            new Entry(405, AdminMessage.StatusChanged.class),
+            new Entry(410, AdminReply.Described.class),
+            new Entry(411, AdminReply.Done.class),
+            new Entry(412, AdminReply.Refused.class),
+            new Entry(413, AdminReply.Members.class),
+            new Entry(420, NodeDescription.class),
+            new Entry(421, NodeDescription.Group.class),
+            new Entry(422, NodeDescription.Role.class),
+            new Entry(423, NodeDescription.Certificate.class),
+            new Entry(424, NodeDescription.Backend.class),
+            new Entry(425, NodeDescription.Counter.class),
+            new Entry(426, NodeDescription.SelfTest.class),
+            new Entry(427, NodeDescription.RefusedFiles.class),
+            new Entry(428, NodeDescription.Levels.class),
+            new Entry(430, TokenMessage.DescribeToken.class),
+            new Entry(431, TokenMessage.ListApplications.class),
+            new Entry(432, TokenMessage.ListSessions.class),
+            new Entry(433, TokenMessage.ListObjects.class),
+            new Entry(434, TokenMessage.InspectToken.class),
+            new Entry(435, TokenMessage.CreateToken.class),
+            new Entry(440, TokenCommand.EvictApplication.class),
+            new Entry(441, TokenCommand.EvictSession.class),
+            new Entry(442, TokenCommand.UnlockPin.class),
+            new Entry(443, TokenCommand.BlankToken.class),
+            new Entry(444, TokenCommand.CloseParkedSession.class),
+            new Entry(445, TokenCommand.ConfigureToken.class),
+            new Entry(450, TokenReply.Described.class),
+            new Entry(451, TokenReply.Applications.class),
+            new Entry(452, TokenReply.Sessions.class),
+            new Entry(453, TokenReply.Objects.class),
+            new Entry(454, TokenReply.Inspected.class),
+            new Entry(460, TokenDescription.class),
+            new Entry(461, ApplicationView.class),
+            new Entry(462, SessionEntry.class),
+            new Entry(463, ObjectSummary.class),
+            new Entry(464, TokenDetails.class),
+            new Entry(465, TokenDetails.PinStatus.class),
+            new Entry(466, TokenDetails.OwnerStatus.class),
+            new Entry(467, OwnerId.class),
+            new Entry(470, NodeDescription.Member.class),
+            new Entry(471, NodeDescription.MemberStatus.class),
+            new Entry(472, NewNode.class),
+            new Entry(473, MembersAnswer.class),
+            new Entry(474, MembersAnswer.Kind.class),
+            new Entry(475, NodeDescription.FormerKeys.class),
+            new Entry(480, QuestionActor.Question.class),
+            new Entry(481, QuestionActor.Answer.class),
+            new Entry(490, OperationUse.class));
+
+    /** 600 to 619: key states and cluster time. */
+    private static final List<Entry> KEY_STATES = List.of(
+            new Entry(600, ClusterClock.Ask.class),
+            new Entry(601, ClusterClock.Reading.class),
+            new Entry(602, TokenMessage.ChangeKeyState.class),
+            new Entry(603, TokenMessage.ReadKeyState.class),
+            new Entry(604, TokenMessage.LeaseKeyState.class),
+            new Entry(605, TokenReply.LeasedKeyState.class),
+            new Entry(606, TokenReply.KeyStateRead.class),
+            new Entry(607, KeyState.class),
+            new Entry(608, StateChange.class),
+            new Entry(609, StateRecord.class),
+            new Entry(610, KeyValidity.class),
+            new Entry(611, KeyStatus.class),
+            new Entry(616, TokenMessage.Duplicate.class),
+            new Entry(617, TokenMessage.ReadDuplicates.class),
+            new Entry(618, TokenReply.DuplicatesRead.class));
+
+    /** 500 to 599: cluster-wide states. */
+    private static final List<Entry> AGREED = List.of(
+            new Entry(500, AgreedMessage.Read.class),
+            new Entry(501, AgreedMessage.Append.class),
+            new Entry(502, AgreedMessage.ReadIfChanged.class),
+            new Entry(503, RevisionActor.Await.class),
+            new Entry(510, AgreedReply.Current.class),
+            new Entry(511, AgreedReply.Appended.class),
+            new Entry(512, AgreedReply.TooLarge.class),
+            new Entry(513, AgreedReply.Rejected.class),
+            new Entry(514, AgreedReply.Unchanged.class),
+            new Entry(515, RevisionActor.Reached.class));
+
+    private static final List<Entry> LIMITS = List.of(
+            new Entry(620, LimitedOperation.class),
+            new Entry(621, Limit.class),
+            new Entry(622, KeyLimits.class),
+            new Entry(623, UseBlock.class),
+            new Entry(624, BlockRequest.class),
+            new Entry(625, LimitStatus.class),
+            new Entry(626, LimitStatus.Count.class),
+            new Entry(627, LimitChange.SetLimits.class),
+            new Entry(628, LimitChange.RemoveLimits.class),
+            new Entry(629, TokenMessage.ReserveUses.class),
+            new Entry(630, TokenMessage.TakeIndex.class),
+            new Entry(631, TokenMessage.ReadLimits.class),
+            new Entry(632, TokenMessage.ChangeLimits.class),
+            new Entry(633, TokenReply.UsesReserved.class),
+            new Entry(634, TokenReply.IndexTaken.class),
+            new Entry(635, TokenReply.Limits.class),
+            new Entry(636, EdgeMessage.RecallUses.class),
+            new Entry(637, LimitWarnings.class),
+            new Entry(650, TokenMessage.StatefulSigning.class),
+            new Entry(651, TokenReply.StatefulSigningIs.class),
+            new Entry(652, TokenMessage.RepeatKeyState.class));
+
+    private static final List<Entry> ROTATION = List.of(
+            new Entry(660, TokenMessage.ChangeRotation.class),
+            new Entry(661, TokenMessage.PlanSuccessor.class),
+            new Entry(662, TokenMessage.ListVersions.class),
+            new Entry(663, TokenMessage.ListDueRotations.class),
+            new Entry(664, TokenMessage.ListInventory.class),
+            new Entry(665, TokenReply.RotationRefused.class),
+            new Entry(666, TokenReply.Planned.class),
+            new Entry(667, TokenReply.Versions.class),
+            new Entry(668, TokenReply.DueRotations.class),
+            new Entry(669, TokenReply.Inventory.class),
+            new Entry(670, RotationCommand.Rotate.class),
+            new Entry(671, RotationCommand.Complete.class),
+            new Entry(672, RotationCommand.SetSchedule.class),
+            new Entry(673, RotationCommand.RemoveSchedule.class),
+            new Entry(674, KeyVersion.class),
+            new Entry(675, RotationCommand.Staging.class),
+            new Entry(676, RotationRefusal.class),
+            new Entry(677, Successor.class),
+            new Entry(678, KeySummary.class),
+            new Entry(679, DueRotation.class),
+            new Entry(860, KeyVersion.Stage.class),
+            new Entry(861, RotationSchedule.class));
+
+    /** 740 to 759: token backups. */
+    private static final List<Entry> BACKUPS = List.of(new Entry(740, TokenMessage.RestoreToken.class));
+
+    /** 940 to 949: login secrets. */
+    private static final List<Entry> LOGIN_SECRETS = List.of(
+            new Entry(940, LoginSecretService.Keep.class),
+            new Entry(941, LoginSecretService.Fetch.class),
+            new Entry(942, LoginSecretService.Reply.class),
+            new Entry(943, TokenMessage.NeedsLoginSecret.class));
+
+    private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
+                    VALUES,
+                    ROUTING,
+                    TOKEN,
+                    SESSION,
+                    ADMIN,
+                    AGREED,
+                    KEY_STATES,
+                    LIMITS,
+                    ROTATION,
+                    BACKUPS,
+                    LOGIN_SECRETS)
+            .flatMap(List::stream)
+            .toList());
+
+    private final List<Entry> entries;
+
+    private MessageRegistry(List<Entry> entries) {
+        Map<Integer, Class<?>> byNumber = new HashMap<>();
+        Map<Class<?>, Integer> byType = new HashMap<>();
+        for (Entry entry : entries) {
+            if (entry.number() < FIRST_NUMBER) {
+                throw new IllegalArgumentException("number " + entry.number() + " is reserved for Kryo");
+            }
+            if (byNumber.put(entry.number(), entry.type()) != null
+                    || byType.put(entry.type(), entry.number()) != null) {
+                throw new IllegalArgumentException("duplicate number or class: " + entry);
+            }
+        }
+        this.entries = List.copyOf(entries);
+    }
+
+    /** The messages of this version. */
+    public static MessageRegistry standard() {
+        return STANDARD;
+    }
+
+    /** A registry with additional classes. */
+    public MessageRegistry plus(Entry... more) {
+        List<Entry> all = new ArrayList<>(entries);
+        all.addAll(List.of(more));
+        return new MessageRegistry(all);
+    }
+
+    public List<Entry> entries() {
+        return entries;
+    }
+
+    /** A Kryo that knows only these classes. Not thread-safe. */
+    Kryo kryo(ActorReferences references) {
+        Kryo kryo = new Kryo(new FixedClasses(), null);
+        kryo.setRegistrationRequired(true);
+        kryo.setReferences(false);
+        kryo.setMaxDepth(WireLimits.MAX_DEPTH);
+        Map<Class<?>, Serializer<?>> builtIn = BuiltInShapes.all(references);
+        // Kryo's own String serializer does not check lengths.
+        kryo.register(
+                String.class,
+                shape(String.class, builtIn),
+                kryo.getRegistration(String.class).getId());
+        for (Entry entry : entries) {
+            kryo.register(entry.type(), shape(entry.type(), builtIn), entry.number());
+        }
+        return kryo;
+    }
+
+    private static Serializer<?> shape(Class<?> type, Map<Class<?>, Serializer<?>> builtIn) {
+        Serializer<?> shape = builtIn.get(type);
+        if (shape != null) {
+            return shape;
+        } else if (type.isEnum()) {
+            return new EnumShape(type);
+        } else if (type.isRecord()) {
+            return new RecordShape(type);
+        }
+        throw new IllegalArgumentException(type.getName() + " is neither a record nor an enum");
+    }
+}

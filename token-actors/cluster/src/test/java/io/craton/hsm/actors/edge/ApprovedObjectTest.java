@@ -1,0 +1,228 @@
+package io.craton.hsm.actors.edge;
+
+import static io.craton.hsm.actors.edge.TestApplication.aes;
+import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
+import static io.craton.hsm.actors.edge.TestApplication.done;
+import static io.craton.hsm.actors.edge.TestApplication.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyPairHandles;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.MechanismParameters.None;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.ServiceIndicator;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Objects in a cluster in approved mode: which keys are marked as approved, and that no validation is claimed. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ApprovedObjectTest {
+    private static final Attributes APPROVED = approved(true);
+
+    private final FakeCluster cluster = FakeCluster.inApprovedMode();
+    private final TestApplication application = new TestApplication(cluster, "n1");
+    private final SessionHandle session = application.openLoggedIn(cluster.commonSlot());
+    private final TestApplication outsider = new TestApplication(cluster, "n2");
+    private final SessionHandle outside = outsider.openLoggedIn(cluster.commonSlot());
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    private static Attributes approved(boolean value) {
+        return Attributes.builder()
+                .put(AttributeType.VENDOR_FIPS_APPROVED, value)
+                .build();
+    }
+
+    private static Attributes.Builder wrapping() {
+        return Attributes.builder().put(AttributeType.WRAP, true).put(AttributeType.UNWRAP, true);
+    }
+
+    private boolean isApproved(ObjectHandle key) {
+        return done(application.at().ask(application.call(), new HsmRequest.GetPublicAttributes(session, key)))
+                .flag(AttributeType.VENDOR_FIPS_APPROVED);
+    }
+
+    private ObjectHandle generate(Attributes.Builder template) {
+        Attributes attributes = template.put(AttributeType.VALUE_LEN, 32).build();
+        return done(application
+                .at()
+                .ask(
+                        application.call(),
+                        new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(attributes))));
+    }
+
+    private ObjectHandle imported(Attributes.Builder template) {
+        Attributes attributes =
+                template.put(ObjectClass.SECRET_KEY).put(KeyType.AES).build();
+        return application.create(
+                session,
+                Template.of(
+                        attributes,
+                        Map.of(AttributeType.VALUE, application.at().secrets().take(new byte[32]))));
+    }
+
+    /** A key that was wrapped and unwrapped again. */
+    private ObjectHandle unwrapped(ObjectHandle wrappingKey) {
+        ObjectHandle key = generate(
+                Attributes.builder().put(AttributeType.SENSITIVE, false).put(AttributeType.EXTRACTABLE, true));
+        OperationSpec use = new OperationSpec(Mechanism.AES_KEY_WRAP, None.NONE, wrappingKey);
+        byte[] wrapped = done(application.at().ask(application.call(), new HsmRequest.WrapKey(session, use, key)));
+        Attributes template = Attributes.builder()
+                .put(ObjectClass.SECRET_KEY)
+                .put(KeyType.AES)
+                .build();
+        return done(application
+                .at()
+                .ask(application.call(), new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(template))));
+    }
+
+    @Test
+    void keysFromApprovedServicesAreMarkedAsApproved() {
+        KeyPairHandles pair = application.ecPair(session, true);
+        ObjectHandle key = application.aesKey(session, false);
+        ObjectHandle copy = done(application
+                .at()
+                .ask(application.call(), new HsmRequest.CopyObject(session, key, Template.of(Attributes.NONE))));
+        assertThat(List.of(pair.publicKey(), pair.privateKey(), key, copy)).allMatch(this::isApproved);
+    }
+
+    /** A key without the approved mark, like those created outside approved mode. */
+    private ObjectHandle fromOutside(Attributes.Builder template) {
+        Attributes attributes = template.put(AttributeType.TOKEN, true)
+                .put(AttributeType.VALUE_LEN, 32)
+                .build();
+        return done(outsider.at()
+                .ask(
+                        outsider.call(),
+                        new HsmRequest.GenerateKey(outside, Mechanism.AES_KEY_GEN, Template.of(attributes))));
+    }
+
+    @Test
+    void keysThatWereBroughtIntoApprovedModeReportIt() {
+        assertThat(isApproved(imported(Attributes.builder()))).isTrue();
+        assertThat(isApproved(unwrapped(imported(wrapping())))).isTrue();
+        assertThat(isApproved(unwrapped(generate(wrapping())))).isTrue();
+    }
+
+    @Test
+    void usesNoSecretThatAnotherModeCouldHaveUsed() {
+        ObjectHandle foreign =
+                fromOutside(wrapping().put(AttributeType.SENSITIVE, false).put(AttributeType.EXTRACTABLE, true));
+        assertThat(isApproved(foreign)).isFalse();
+        OperationSpec under = new OperationSpec(Mechanism.AES_KEY_WRAP, None.NONE, foreign);
+        ObjectHandle own = generate(wrapping().put(AttributeType.EXTRACTABLE, true));
+        HsmService hsm = application.at();
+        Call call = application.call();
+        assertRefused(hsm.ask(call, new HsmRequest.WrapKey(session, under, own)), Fault.KEY_FUNCTION_NOT_PERMITTED);
+        OperationSpec underOwn = new OperationSpec(Mechanism.AES_KEY_WRAP, None.NONE, own);
+        assertRefused(
+                hsm.ask(call, new HsmRequest.WrapKey(session, underOwn, foreign)), Fault.KEY_FUNCTION_NOT_PERMITTED);
+        OperationSpec encrypting = new OperationSpec(
+                Mechanism.AES_CBC_PAD, new MechanismParameters.Iv(Octets.wrap(new byte[16])), foreign);
+        assertRefused(
+                hsm.ask(call, new HsmRequest.Encrypt(session, encrypting, Input.of(new byte[16]))),
+                Fault.KEY_FUNCTION_NOT_PERMITTED);
+        assertRefused(
+                hsm.ask(call, new HsmRequest.BeginOperation(session, 1, Operation.ENCRYPT, encrypting)),
+                Fault.KEY_FUNCTION_NOT_PERMITTED);
+        assertThat(done(hsm.ask(call, new HsmRequest.GetAttributes(session, foreign, List.of(AttributeType.VALUE)))))
+                .containsExactly(new AttributeAnswer.Sensitive());
+        ObjectHandle copy = done(
+                hsm.ask(application.call(), new HsmRequest.CopyObject(session, foreign, Template.of(Attributes.NONE))));
+        assertThat(isApproved(copy)).isFalse();
+    }
+
+    @Test
+    void usesPublicKeysOfAnyMode() {
+        KeyPairHandles pair = outsider.ecPair(outside, true);
+        byte[] data = new byte[32];
+        assertRefused(
+                application.sign(session, Mechanism.ECDSA_SHA256, pair.privateKey(), data),
+                Fault.KEY_FUNCTION_NOT_PERMITTED);
+        OperationSpec verifying = new OperationSpec(Mechanism.ECDSA_SHA256, None.NONE, pair.publicKey());
+        assertRefused(
+                application
+                        .at()
+                        .ask(
+                                application.call(),
+                                new HsmRequest.Verify(session, verifying, Input.of(data), new byte[64])),
+                Fault.SIGNATURE_INVALID);
+    }
+
+    @Test
+    void cannotBeSetByTheCaller() {
+        assertRefused(
+                application
+                        .at()
+                        .ask(
+                                application.call(),
+                                new HsmRequest.GenerateKey(
+                                        session,
+                                        Mechanism.AES_KEY_GEN,
+                                        Template.of(aes(false).toBuilder()
+                                                .putAll(APPROVED)
+                                                .build()))),
+                Fault.ATTRIBUTE_READ_ONLY);
+        ObjectHandle foreign = fromOutside(Attributes.builder());
+        assertRefused(
+                application
+                        .at()
+                        .ask(application.call(), new HsmRequest.SetAttributes(session, foreign, Template.of(APPROVED))),
+                Fault.ATTRIBUTE_READ_ONLY);
+        assertRefused(
+                application
+                        .at()
+                        .ask(application.call(), new HsmRequest.CopyObject(session, foreign, Template.of(APPROVED))),
+                Fault.ATTRIBUTE_READ_ONLY);
+    }
+
+    @Test
+    void keysAreFoundByIt() {
+        Attributes label =
+                Attributes.builder().put(AttributeType.LABEL, text("sought")).build();
+        ObjectHandle made = generate(label.toBuilder().put(AttributeType.TOKEN, true));
+        ObjectHandle foreign = fromOutside(label.toBuilder().put(AttributeType.TOKEN, true));
+        assertThat(application.find(session, label.toBuilder().putAll(APPROVED).build()))
+                .containsExactly(made);
+        assertThat(application.find(
+                        session, label.toBuilder().putAll(approved(false)).build()))
+                .containsExactly(foreign);
+    }
+
+    @Test
+    void theObjectThatTheFlagsReferToClaimsNoValidation() {
+        Attributes wanted = Attributes.builder().put(ObjectClass.VALIDATION).build();
+        assertThat(application.find(session, wanted)).singleElement().satisfies(object -> {
+            Attributes validation =
+                    done(application.at().ask(application.call(), new HsmRequest.GetPublicAttributes(session, object)));
+            assertThat(validation.bytes(AttributeType.VALIDATION_CERTIFICATE_IDENTIFIER))
+                    .contains(text("none (pre-validation)"));
+            assertThat(validation.number(AttributeType.VALIDATION_FLAG)).contains(ServiceIndicator.VALIDATION_FLAG);
+            assertThat(validation.number(AttributeType.VALIDATION_AUTHORITY_TYPE))
+                    .contains(0L);
+            assertThat(validation.number(AttributeType.VALIDATION_LEVEL)).contains(0L);
+        });
+    }
+}

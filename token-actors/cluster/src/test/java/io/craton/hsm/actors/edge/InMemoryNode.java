@@ -1,0 +1,281 @@
+package io.craton.hsm.actors.edge;
+
+import static io.craton.hsm.actors.edge.TestApplication.done;
+import static org.awaitility.Awaitility.await;
+
+import io.craton.hsm.actors.HsmNode;
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.downing.LeaseSetup;
+import io.craton.hsm.actors.edge.object.RotationService;
+import io.craton.hsm.actors.journal.MemoryLog;
+import io.craton.hsm.actors.journal.SealingSetup;
+import io.craton.hsm.actors.memory.NodeMemory;
+import io.craton.hsm.actors.message.MinorityPolicy;
+import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.actors.system.NodeSystemSettings;
+import io.craton.hsm.actors.system.TestCluster;
+import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.actors.usage.KeyUseCollector;
+import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.CryptoSettings;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
+import io.craton.hsm.crypto.seal.PinWrap;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The real service of a single node with two slots, on an in-memory journal, for the tests of other modules. Each JVM
+ * starts one node, and {@link #blank} and {@link #withDemoToken} reset its tokens, so only one test can use it at a
+ * time. Handles and stamps are not reset.
+ *
+ * <p>It differs from a default node in three ways: the key policy is {@code COMPATIBLE}, a PIN may be as short as four
+ * bytes, and PINs are {@linkplain CheapPinDerivation cheap to check}.
+ */
+public final class InMemoryNode {
+    private static final int SLOTS = 2;
+    private static final String NAME = "n1";
+    private static final SlotId DEMO = new SlotId(0);
+    private static final SlotId SECOND = new SlotId(1);
+    private static final String SO_PIN = "87654321";
+    private static final String USER_PIN = "1234";
+    private static final int CRYPTO_THREADS = 4;
+    private static final int MAX_APPLICATIONS = 1_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static @Nullable InMemoryNode shared;
+
+    private final HsmService service;
+    private final AdminService admin;
+    private final KeyUseCollector keyUses;
+    private final RotationService rotation;
+    private final Internals internals;
+    private final ApplicationId officer;
+    private long sequence;
+    private volatile Duration clockOffset = Duration.ZERO;
+
+    /** Whether no PIN has been set since the demo token was created. */
+    private volatile boolean hasDemoPins;
+
+    private InMemoryNode() {
+        CryptoModule crypto = CryptoModule.open(new CryptoSettings(Optional.of(
+                Path.of(System.getProperty("craton.backends", "../../crypto-backend/module/target/backends")))));
+        CheapPinDerivation.installIn(crypto);
+        ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
+        FakeConsensus consensus = new FakeConsensus(List.of(NAME));
+        NodeSystem system = NodeSystem.start(
+                settings(), new MemoryLog.OnNode(consensus.log(), NAME), new SealingSetup(key), new LeaseSetup());
+        consensus.started(NAME, Adapter.toClassic(system.system()));
+        HsmNode node = HsmNode.start(
+                system,
+                consensus.viewOf(NAME),
+                crypto,
+                key,
+                LoginSecrets.inMemory(),
+                new NodeMemory(consensus.viewOf(NAME), Runtime.getRuntime().maxMemory(), 0),
+                SLOTS,
+                CRYPTO_THREADS,
+                PinWrap.MIN_ITERATIONS,
+                MinorityPolicy.REFUSE,
+                () -> Instant.now().plus(clockOffset));
+        service = new ForwardingHsm(node.service()) {
+            @Override
+            public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
+                if (request instanceof HsmRequest.InitToken
+                        || request instanceof HsmRequest.InitPin
+                        || request instanceof HsmRequest.SetPin) {
+                    hasDemoPins = false;
+                }
+                return next.ask(call, request);
+            }
+        };
+        keyUses = node.keyUses();
+        rotation = node.rotation();
+        internals = new Internals(node.wholeTokens(), crypto, key);
+        admin = node.startAdmin(system, consensus.viewOf(NAME), new FakeFacts(NAME), Clock.systemUTC());
+        consensus.lead(NAME);
+        // The key policy is strict until the node has joined its own cluster.
+        await().atMost(TIMEOUT).until(() -> system.keyPolicy() == KeyPolicy.COMPATIBLE);
+        officer = service.admit(new Peer.Operator("test-setup")).application();
+    }
+
+    private static NodeSystemSettings settings() {
+        try {
+            Path folder = Files.createTempDirectory("craton-in-memory-node");
+            folder.toFile().deleteOnExit();
+            try (TestCluster network = new TestCluster(folder, 1)) {
+                NodeSystemSettings strict = network.settings(NAME);
+                try (Stream<Path> files = Files.list(folder)) {
+                    files.forEach(file -> file.toFile().deleteOnExit());
+                }
+                return new NodeSystemSettings(
+                        strict.clusterName(),
+                        NAME,
+                        strict.roster(),
+                        strict.tls(),
+                        KeyPolicy.COMPATIBLE,
+                        USER_PIN.length());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static synchronized InMemoryNode shared() {
+        if (shared == null) {
+            shared = new InMemoryNode();
+        }
+        return shared;
+    }
+
+    /** Returns the node with all sessions closed and both tokens uninitialised. */
+    public static InMemoryNode blank() {
+        InMemoryNode node = shared();
+        node.clockOffset(Duration.ZERO);
+        node.erase(DEMO);
+        node.erase(SECOND);
+        return node;
+    }
+
+    /** Like {@link #blank}, but slot 0 holds an empty token labelled "demo". */
+    public static InMemoryNode withDemoToken() {
+        InMemoryNode node = shared();
+        node.clockOffset(Duration.ZERO);
+        node.erase(SECOND);
+        node.evictAll(DEMO);
+        if (!node.isDemoTokenUnchanged()) {
+            node.erase(DEMO);
+            node.initialize(DEMO, "demo");
+            node.hasDemoPins = true;
+        }
+        return node;
+    }
+
+    /** Most tests leave the token as it was, which saves initialising it again. */
+    private boolean isDemoTokenUnchanged() {
+        TokenDescription token = token(DEMO);
+        return hasDemoPins
+                && token.view().initialized()
+                && token.objects() == 0
+                && token.userPinFailures() == 0
+                && token.soPinFailures() == 0;
+    }
+
+    private void evictAll(SlotId slot) {
+        for (ApplicationView user : done(admin.applications(slot, Optional.empty(), MAX_APPLICATIONS, deadline()))
+                .entries()) {
+            done(admin.evictApplication(slot, user.application(), call().request(), deadline()));
+        }
+    }
+
+    private void erase(SlotId slot) {
+        evictAll(slot);
+        TokenDescription token = token(slot);
+        if (token.view().initialized()) {
+            done(admin.blankToken(slot, token.view().serial(), call().request(), deadline()));
+        }
+    }
+
+    /** Initialises a blank token with the SO PIN "87654321" and the user PIN "1234". */
+    public void initialize(SlotId slot, String label) {
+        ask(new HsmRequest.InitToken(slot, pin(SO_PIN), label));
+        SessionHandle session = ask(new HsmRequest.OpenSession(slot, true));
+        ask(new HsmRequest.Login(session, Role.SECURITY_OFFICER, pin(SO_PIN)));
+        ask(new HsmRequest.InitPin(session, pin(USER_PIN)));
+        ask(new HsmRequest.CloseSession(session));
+        done(admin.evictApplication(slot, officer, call().request(), deadline()));
+    }
+
+    /** Lets the HSS and XMSS keys of the demo token sign, until the node is reset. */
+    public void allowStatefulSigning() {
+        done(admin.keyLimits().statefulSigning(DEMO, Optional.of(true), deadline()));
+    }
+
+    /** Makes one login attempt on the demo token with a wrong user PIN. */
+    public void failUserLogin() {
+        SessionHandle session = ask(new HsmRequest.OpenSession(DEMO, true));
+        TestApplication.assertRefused(
+                service.ask(call(), new HsmRequest.Login(session, Role.USER, pin("wrong"))), Fault.PIN_INCORRECT);
+        ask(new HsmRequest.CloseSession(session));
+    }
+
+    /** Moves the cluster time, until the node is reset. */
+    public void clockOffset(Duration offset) {
+        clockOffset = offset;
+    }
+
+    public HsmService service() {
+        return service;
+    }
+
+    public RotationService rotation() {
+        return rotation;
+    }
+
+    /** What token backups work with. */
+    public record Internals(WholeTokens tokens, CryptoModule crypto, ClusterKey key) {}
+
+    public Internals internals() {
+        return internals;
+    }
+
+    public KeyUseCollector keyUses() {
+        return keyUses;
+    }
+
+    public AdminService admin() {
+        return admin;
+    }
+
+    public TokenDescription token(SlotId slot) {
+        return done(admin.token(slot, deadline()));
+    }
+
+    /** The number of open sessions on all tokens. */
+    public int sessions() {
+        return token(DEMO).view().sessions() + token(SECOND).view().sessions();
+    }
+
+    private <R> R ask(HsmRequest<R> request) {
+        return done(service.ask(call(), request));
+    }
+
+    private synchronized Call call() {
+        sequence++;
+        return new Call(officer, sequence, sequence, deadline(), 0);
+    }
+
+    private Secret pin(String text) {
+        return service.secrets().take(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static long deadline() {
+        return System.nanoTime() + TIMEOUT.toNanos();
+    }
+}

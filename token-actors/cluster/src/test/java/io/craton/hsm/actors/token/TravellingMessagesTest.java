@@ -1,0 +1,423 @@
+package io.craton.hsm.actors.token;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.shard.ToSlot;
+import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.DueRotation;
+import io.craton.hsm.actors.view.KeySummary;
+import io.craton.hsm.actors.view.ObjectSummary;
+import io.craton.hsm.actors.view.SessionEntry;
+import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.actors.view.TokenUsage;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.hsm.TokenView.PinStanding;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitWarnings;
+import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.UseBlock;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.rotation.KeyVersion;
+import io.craton.hsm.core.rotation.RotationRefusal;
+import io.craton.hsm.core.rotation.RotationSchedule;
+import io.craton.hsm.core.rotation.Successor;
+import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.RotationCommand;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.core.token.WrappedSecret;
+import io.craton.hsm.core.usage.DailyCounts;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.KeyTotals;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.core.usage.UsageReport;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.serialization.JSerializer;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Every message between nodes survives serialization unchanged. */
+class TravellingMessagesTest {
+    private static final SlotId SLOT = new SlotId(5);
+    private static final SessionHandle SESSION = SessionHandle.of(SLOT, 3);
+    private static final ObjectHandle OBJECT = ObjectHandle.ofToken(8);
+    private static final ApplicationId APPLICATION =
+            new ApplicationId(Octets.ofHex("000102030405060708090a0b0c0d0e0f"));
+    private static final Cause CAUSE = new Cause(new RequestId(APPLICATION, 12), 11);
+    private static final Octets BLOB = Octets.ofHex("c0ffee");
+    private static final Attributes ATTRIBUTES = Attributes.builder()
+            .put(ObjectClass.SECRET_KEY)
+            .put(KeyType.AES)
+            .put(AttributeType.TOKEN, true)
+            .put(AttributeType.VALUE_LEN, 32)
+            .put(AttributeType.LABEL, BLOB)
+            .build();
+
+    private static final Successor PLAN = new Successor(Mechanism.AES_KEY_GEN, ATTRIBUTES, Attributes.NONE);
+    private static final KeyVersion VERSION =
+            KeyVersion.first(OBJECT, 2).with(Optional.of(new RotationSchedule(3, 2, true, 1)));
+
+    private final ActorTestKit kit = ActorTestKit.create();
+    private static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
+    private static final UseCount USES = new UseCount(3, BY);
+    private static final StateChange SUSPENSION = new StateChange(KeyState.SUSPENDED, "test", BY);
+
+    private final ActorRef<TokenReply> replyTo =
+            kit.<TokenReply>createTestProbe().ref();
+    private final ActorRef<TokenMessage> token =
+            kit.<TokenMessage>createTestProbe().ref();
+    private final JSerializer serializer = (JSerializer) SerializationExtension.get(Adapter.toClassic(kit.system()))
+            .findSerializerFor(new TokenReply.Refusal(Fault.DEVICE_ERROR));
+
+    @AfterEach
+    void stop() {
+        kit.shutdownTestKit();
+    }
+
+    @Test
+    void carriesEveryQuestionToATokenWrappedForItsSlot() {
+        for (TokenMessage message : questions()) {
+            assertTravels(message);
+            assertTravels(new ToSlot(SLOT.value(), message));
+        }
+        assertThat(classesOf(questions())).isEqualTo(concrete(TokenMessage.class, TokenMessage.Internal.class));
+    }
+
+    @Test
+    void carriesEveryAnswerOfAToken() {
+        List<TokenReply> answers = answers();
+        answers.forEach(this::assertTravels);
+        assertThat(classesOf(answers)).isEqualTo(concrete(TokenReply.class));
+    }
+
+    @Test
+    void carriesEveryCommandThatTheEdgeSends() {
+        for (TokenCommand command : travelling()) {
+            assertTravels(new TokenMessage.Change(command, replyTo));
+        }
+    }
+
+    @Test
+    void carriesRevocations() {
+        assertTravels(new EdgeMessage.Revoke(
+                SLOT, 4, 17, 19, List.of(OBJECT), List.of(APPLICATION), List.of(APPLICATION), token));
+        assertTravels(new EdgeMessage.Settled(SLOT, 19));
+        assertTravels(
+                new EdgeMessage.RecallUses(SLOT, OBJECT, LimitedOperation.SIGN, new UseBlock("n2/0011", 1, 2, 3)));
+        assertTravels(new EdgeMessage.Invalidate(SLOT, new Invalidation(4, 7, 9, List.of(0L, 1L << 40)), token));
+        assertTravels(new EdgeMessage.Evict(SLOT, APPLICATION, Optional.of(SESSION)));
+        assertTravels(new EdgeMessage.Revoke(SLOT, 4, 0, 1, List.of(), List.of(), List.of(), token));
+    }
+
+    /** Other nodes cannot send commands that the token creates only after a PIN check or with its own keys. */
+    @Test
+    void refusesCommandsThatOnlyTheTokenItselfMayGive() {
+        WrappedSecret wrapped = new WrappedSecret(BLOB, 1, BLOB);
+        List<TokenCommand> own = List.of(
+                new TokenCommand.InitializeToken(CAUSE, true, "label", "serial", wrapped),
+                new TokenCommand.CountPinTry(CAUSE, new TokenCommand.PinUse.ForInitialization()),
+                new TokenCommand.FailPinTry(CAUSE),
+                new TokenCommand.CreateToken(CAUSE, "", "label", "serial", 0, wrapped, wrapped),
+                new TokenCommand.LogIn(CAUSE, SESSION, Role.USER, BLOB),
+                new TokenCommand.LogInForUse(CAUSE, SESSION, OBJECT, 7, 1_000),
+                new TokenCommand.SetUserPin(CAUSE, SESSION, wrapped),
+                new TokenCommand.ChangePin(CAUSE, SESSION, Role.USER, wrapped),
+                new TokenCommand.Attach(APPLICATION, SESSION, "n2/0011"),
+                new TokenCommand.ReserveEncryptions(BLOB, 1),
+                new TokenCommand.ChangeObject(
+                        CAUSE, SESSION, new StoredObject(OBJECT, BLOB, false, BLOB, Optional.empty())));
+        for (TokenCommand command : own) {
+            assertThatThrownBy(() -> serializer.toBinary(new TokenMessage.Change(command, replyTo)))
+                    .as("%s", command.getClass())
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
+        Set<Class<?>> all = classesOf(own);
+        all.addAll(classesOf(travelling()));
+        assertThat(all).isEqualTo(concrete(TokenCommand.class));
+    }
+
+    @Test
+    void keepsAnActorsInternalMessagesLocal() {
+        assertThatThrownBy(() -> serializer.toBinary(TokenMessage.Internal.Flush.FLUSH))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> serializer.toBinary(EdgeMessage.Renew.RENEW))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private List<TokenMessage> questions() {
+        return List.of(
+                new TokenMessage.Change(new TokenCommand.LogOut(CAUSE, SESSION), replyTo),
+                new TokenMessage.InitializeToken(CAUSE, BLOB, "label", replyTo),
+                new TokenMessage.LogIn(CAUSE, SESSION, Role.SECURITY_OFFICER, BLOB, replyTo),
+                new TokenMessage.LogInForUse(CAUSE, SESSION, OBJECT, 7, BLOB, replyTo),
+                new TokenMessage.LendKey(APPLICATION, SESSION, OBJECT, 7, replyTo),
+                new TokenMessage.SetUserPin(CAUSE, SESSION, BLOB, replyTo),
+                new TokenMessage.ChangePin(CAUSE, SESSION, BLOB, Octets.EMPTY, replyTo),
+                new TokenMessage.ChangeAttributes(CAUSE, SESSION, OBJECT, ATTRIBUTES, replyTo),
+                new TokenMessage.View(Optional.empty(), replyTo),
+                new TokenMessage.ListSlots(replyTo),
+                new TokenMessage.View(Optional.of(APPLICATION), replyTo),
+                new TokenMessage.FindObjects(APPLICATION, SESSION, Attributes.NONE, OBJECT, 100, replyTo),
+                new TokenMessage.LeaseSearch(APPLICATION, SESSION, ATTRIBUTES, 100, "n2", true, false, replyTo),
+                new TokenMessage.ConfirmInvalidation("n3", 4, -7),
+                new TokenMessage.FindGranted(
+                        new TokenMessage.FindObjects(APPLICATION, SESSION, ATTRIBUTES, OBJECT, 100, replyTo),
+                        List.of("slot=0 label=web allow=use")),
+                new TokenMessage.RestoreToken(Octets.wrap(new byte[] {1}), OBJECT, replyTo),
+                new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
+                new TokenMessage.NeedsLoginSecret(BLOB, replyTo),
+                new TokenMessage.Duplicate(OBJECT, true, replyTo),
+                new TokenMessage.ReadDuplicates(OBJECT, replyTo),
+                new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
+                new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", true, replyTo),
+                new TokenMessage.LeaseObject(APPLICATION, SESSION, OBJECT, "n2", true, 9, replyTo),
+                new TokenMessage.ReserveEncryptions(BLOB, replyTo),
+                new TokenMessage.ReserveUses(
+                        new BlockRequest(OBJECT, LimitedOperation.SIGN, "n2/0011", 3, 4, 5), replyTo),
+                new TokenMessage.TakeIndex(OBJECT, replyTo),
+                new TokenMessage.StatefulSigning(Optional.of(true), replyTo),
+                new TokenMessage.ReadLimits(OBJECT, replyTo),
+                new TokenMessage.ChangeLimits(
+                        OBJECT, new LimitChange.RemoveLimits(LimitedOperation.WRAP, true, false), replyTo),
+                new TokenMessage.ChangeLimits(
+                        OBJECT,
+                        new LimitChange.SetLimits(
+                                LimitedOperation.SIGN,
+                                Optional.of(9L),
+                                Optional.empty(),
+                                Optional.of(1L),
+                                Optional.empty()),
+                        replyTo),
+                new TokenMessage.RenewLease("n2", "n2/0011", 9, replyTo),
+                new TokenMessage.DescribeToken(replyTo),
+                new TokenMessage.ChangeRotation(
+                        new RotationCommand.Rotate(
+                                OBJECT,
+                                true,
+                                1,
+                                RotationCommand.Staging.NEVER,
+                                PLAN,
+                                List.of(new NewObject(BLOB, true, BLOB, Optional.of(BLOB))),
+                                BY.user()),
+                        replyTo),
+                new TokenMessage.ChangeRotation(new RotationCommand.Complete(OBJECT, 1, true, BY.user()), replyTo),
+                new TokenMessage.ChangeRotation(new RotationCommand.SetSchedule(OBJECT, 3, 2, true, 1), replyTo),
+                new TokenMessage.ChangeRotation(new RotationCommand.RemoveSchedule(OBJECT), replyTo),
+                new TokenMessage.PlanSuccessor(OBJECT, true, BLOB, replyTo),
+                new TokenMessage.ListVersions(OBJECT, replyTo),
+                new TokenMessage.ListDueRotations(replyTo),
+                new TokenMessage.ListInventory(OBJECT, 5, replyTo),
+                new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
+                new TokenMessage.ChangeKeyState(OBJECT, SUSPENSION, 7, replyTo),
+                new TokenMessage.RepeatKeyState(OBJECT, SUSPENSION, replyTo),
+                new TokenMessage.ReadKeyState(OBJECT, replyTo),
+                new TokenMessage.LeaseKeyState(OBJECT, "n2", 4, replyTo),
+                new TokenMessage.ReadBusiest(20_000, 5, replyTo),
+                new TokenMessage.InspectToken(replyTo),
+                new TokenMessage.CreateToken(CAUSE, "00ff", "label", 12, BLOB, BLOB, replyTo),
+                new TokenMessage.ListApplications(Optional.of(APPLICATION), 10, replyTo),
+                new TokenMessage.ListSessions(Optional.empty(), SESSION, 10, replyTo),
+                new TokenMessage.ListObjects(APPLICATION, SESSION, ATTRIBUTES, "part", OBJECT, 10, replyTo),
+                new TokenMessage.AttachApplication(APPLICATION, "n2/0011/1", replyTo),
+                new TokenMessage.GiveBackLease("n2", 4, 1_000_000_007, replyTo),
+                new TokenMessage.ConfirmRevocation("n3", 10, 9));
+    }
+
+    private static List<TokenReply> answers() {
+        TokenView view = new TokenView(
+                SLOT, true, "label", "00ff", true, PinStanding.FINAL_TRY, PinStanding.CLEAR, 3, 2, 100, 4, 255, 21);
+        return List.of(
+                new TokenReply.Answer(Result.NOTHING),
+                new TokenReply.Answer(new Result.Session(SESSION)),
+                new TokenReply.Answer(new Result.Objects(List.of(OBJECT, ObjectHandle.ofToken(9)))),
+                new TokenReply.Refusal(Fault.PIN_LOCKED),
+                new TokenReply.Repeated(new TokenReply.Answer(Result.NOTHING)),
+                new TokenReply.Viewed(view),
+                new TokenReply.Slots(List.of(new SlotId(0), new SlotId(255))),
+                new TokenReply.Found(List.of(OBJECT)),
+                new TokenReply.LeasedSearch(List.of(OBJECT), new SearchGrant(4, -7, true, List.of(1L, 1L << 40))),
+                new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21),
+                new TokenReply.SessionFacts(false, Optional.empty(), 4, 21),
+                new TokenReply.LeasedObject(OBJECT, true, BLOB, ATTRIBUTES, Optional.of(BLOB), Optional.empty(), 4, 21),
+                new TokenReply.RotationRefused(RotationRefusal.NOT_DUE),
+                new TokenReply.Planned(PLAN),
+                new TokenReply.Versions(List.of(new KeySummary(
+                        OBJECT,
+                        ATTRIBUTES,
+                        KeyState.ACTIVE,
+                        Optional.of(5L),
+                        new KeyTotals(Optional.of(BY), Optional.of(USES)),
+                        Optional.of(VERSION),
+                        true,
+                        false))),
+                new TokenReply.DueRotations(
+                        "demo",
+                        List.of(new DueRotation(VERSION, "web", Optional.of(RotationRefusal.NO_LOGIN))),
+                        Optional.of(5L)),
+                new TokenReply.Inventory("demo", List.of(), OBJECT, true),
+                new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
+                new TokenReply.KeyStateRead(new KeyStatus(
+                        true,
+                        new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty()),
+                        KeyValidity.UNRESTRICTED)),
+                new TokenReply.DuplicatesRead(true, Optional.of(OBJECT)),
+                new TokenReply.SealedAgain(3),
+                new TokenReply.Statistics(List.of(new KeyStatistics(
+                        OBJECT,
+                        new KeyTotals(Optional.of(BY), Optional.of(USES)),
+                        new KeyHistory(new DailyCounts(List.of(new DailyCounts.Day(2, 3))), List.of(USES))))),
+                new TokenReply.Busiest(new TokenUsage(
+                        "token",
+                        List.of(new TokenUsage.Key(OBJECT, Optional.of("key"), 3, BY)),
+                        List.of(new TokenUsage.User(BY.user(), 3)))),
+                new TokenReply.Reserved(1 << 20),
+                new TokenReply.UsesReserved(0, 7, Optional.of(Fault.KEY_EXHAUSTED)),
+                new TokenReply.IndexTaken(3),
+                new TokenReply.StatefulSigningIs(true),
+                new TokenReply.Limits(LimitedKey.UNLIMITED
+                        .with(KeyLimits.parse("sign=5/day,one-time-keys=32").orElseThrow())
+                        .status(9)),
+                new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
+                new TokenReply.Renewed(4, 21, -7),
+                new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0)),
+                new TokenReply.Inspected(new TokenDetails(
+                        new TokenDescription(view, 9, 4, 2, 1, 3, 0),
+                        4,
+                        new TokenDetails.PinStatus(
+                                7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),
+                        new TokenDetails.PinStatus(10, List.of()),
+                        new LimitWarnings(List.of(OBJECT), List.of()))),
+                new TokenReply.Applications(
+                        List.of(new ApplicationView(APPLICATION, Optional.of(Role.USER), List.of("n2"), 3, 2)), true),
+                new TokenReply.Sessions(List.of(new SessionEntry(SESSION, APPLICATION, true)), false),
+                new TokenReply.Objects(List.of(new ObjectSummary(OBJECT, ATTRIBUTES)), OBJECT, false),
+                new TokenReply.Attached(
+                        new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21), List.of(SESSION)));
+    }
+
+    /** A full page of handles is one message, and so are all the sessions an application can have. */
+    @Test
+    void carriesTheLongestLists() {
+        assertTravels(new TokenReply.Attached(
+                new TokenReply.SessionFacts(true, Optional.empty(), Long.MAX_VALUE, Long.MAX_VALUE),
+                LongStream.rangeClosed(1, TokenLimits.MAX_SESSIONS)
+                        .mapToObj(number -> SessionHandle.of(SLOT, number))
+                        .toList()));
+        List<ObjectHandle> page = new ArrayList<>();
+        for (int i = 1; i <= TokenReply.MAX_FOUND; i++) {
+            page.add(ObjectHandle.ofToken(Long.MAX_VALUE / 2 - i));
+        }
+        assertTravels(new TokenReply.Found(List.copyOf(page)));
+    }
+
+    @Test
+    void carriesTheLargestKeyStatistics() {
+        UserAndTime by = new UserAndTime(
+                new KeyUser(Character.toString(0x1F511).repeat(UsageLimits.MAX_NAME_CHARACTERS), true), 1);
+        UseCount uses = new UseCount(Long.MAX_VALUE, by);
+        KeyTotals totals = new KeyTotals(Optional.of(by), Optional.of(uses));
+        KeyHistory history = new KeyHistory(
+                new DailyCounts(Collections.nCopies(UsageLimits.MAX_DAYS, new DailyCounts.Day(1, 1))),
+                Collections.nCopies(UsageLimits.MAX_USERS_OF_KEY, uses));
+        assertTravels(new TokenReply.Statistics(Collections.nCopies(
+                TokenMessage.ReadStatistics.maxKeys(true), new KeyStatistics(OBJECT, totals, history))));
+        assertTravels(new TokenReply.Statistics(Collections.nCopies(
+                TokenMessage.ReadStatistics.maxKeys(false), new KeyStatistics(OBJECT, totals, KeyHistory.NONE))));
+        assertTravels(new TokenMessage.Change(
+                new TokenCommand.ReportUses(new UsageReport(
+                        "n2/0011",
+                        1,
+                        Collections.nCopies(UsageLimits.MAX_REPORT_ENTRIES, new UsageReport.Entry(OBJECT, uses)))),
+                replyTo));
+    }
+
+    private static List<TokenCommand> travelling() {
+        NewObject object = new NewObject(BLOB, true, BLOB, Optional.of(BLOB));
+        return List.of(
+                new TokenCommand.OpenSession(CAUSE, true, "n2/0011"),
+                new TokenCommand.CloseSession(CAUSE, SESSION),
+                new TokenCommand.CloseAllSessions(CAUSE),
+                new TokenCommand.LogOut(CAUSE, SESSION),
+                new TokenCommand.SpendLogin(APPLICATION, SESSION, OBJECT, 7, BLOB, 1_000),
+                new TokenCommand.Detach(APPLICATION, "n2/0011"),
+                new TokenCommand.End(APPLICATION, "n2/0011"),
+                new TokenCommand.EvictApplication(APPLICATION, CAUSE.request()),
+                new TokenCommand.EvictSession(SESSION, CAUSE.request()),
+                new TokenCommand.CloseParkedSession(SESSION, CAUSE.request()),
+                new TokenCommand.UnlockPin(Role.SECURITY_OFFICER, CAUSE.request()),
+                new TokenCommand.BlankToken("00ff", CAUSE.request()),
+                new TokenCommand.ConfigureToken("00ff", "label", 12, CAUSE.request()),
+                new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object), BY),
+                new TokenCommand.ReportUses(
+                        new UsageReport("n2/0011", 1, List.of(new UsageReport.Entry(OBJECT, USES)))),
+                new TokenCommand.FindResult(new Cause(CAUSE.request(), 11, Optional.of(BLOB))),
+                new TokenCommand.DestroyObject(CAUSE, SESSION, OBJECT));
+    }
+
+    private void assertTravels(ClusterMessage message) {
+        byte[] bytes = serializer.toBinary(message);
+        assertThat(serializer.fromBinary(bytes)).isEqualTo(message);
+    }
+
+    private static Set<Class<?>> classesOf(List<?> messages) {
+        Set<Class<?>> classes = new HashSet<>();
+        messages.forEach(message -> classes.add(message.getClass()));
+        return classes;
+    }
+
+    private static Set<Class<?>> concrete(Class<?> sealed, Class<?>... except) {
+        Set<Class<?>> found = new HashSet<>();
+        for (Class<?> permitted : sealed.getPermittedSubclasses()) {
+            if (Stream.of(except).noneMatch(permitted::equals)) {
+                found.addAll(permitted.isSealed() ? concrete(permitted, except) : Set.of(permitted));
+            }
+        }
+        return found;
+    }
+}

@@ -1,6 +1,0 @@
-package io.craton.hsm.actors;
-
-import io.craton.hsm.core.id.ObjectHandle;
-
-/** A new secret key, and the ciphertext from which the holder of the private key can recover it. */
-public record EncapsulatedKey(ObjectHandle key, byte[] ciphertext) {}

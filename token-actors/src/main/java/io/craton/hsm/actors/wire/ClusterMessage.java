@@ -1,8 +1,0 @@
-package io.craton.hsm.actors.wire;
-
-/**
- * A message that may be sent between nodes. It must be a record, and its class and all classes in it must be listed in
- * {@link MessageRegistry}. Components may be null only if annotated as nullable. It must not contain secrets in the
- * clear.
- */
-public interface ClusterMessage {}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.craton.hsm.actors.session;
-
-import org.jspecify.annotations.NullMarked;
