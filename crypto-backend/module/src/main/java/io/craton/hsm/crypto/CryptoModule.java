@@ -98,7 +98,7 @@ public final class CryptoModule implements AutoCloseable {
         this.operations = new Operations(backends, policy, limit, maxBufferedBytes);
         // The pairwise consistency test must run regardless of what the policy allows the keys to do.
         Operations checking = new Operations(backends, MechanismPolicy.STANDARD, limit, maxBufferedBytes);
-        PairwiseCheck pairCheck = new PairwiseCheck(keys, checking, gate::fail);
+        PairwiseCheck pairCheck = new PairwiseCheck(backends, keys, checking, gate::fail);
         OctetKeyImport octetKeys = new OctetKeyImport(backends, secrets, pairCheck);
         this.generator = new KeyPairFactory(backends, secrets, pairCheck, octetKeys, keys.trees());
         this.importer = new KeyImporter(backends, secrets, pairCheck, octetKeys);

@@ -65,7 +65,7 @@ final class EcImport {
     }
 
     Outcome<KeyImport> importPrivate(Attributes attributes, Map<AttributeType, Secret> material) {
-        if (!backends.have(PairwiseCheck.FOR_EC)) {
+        if (!pairCheck.canTest(KeyType.EC)) {
             return Outcome.refused(Fault.CURVE_NOT_SUPPORTED);
         }
         return curve(attributes).flatMap(curve -> {

@@ -66,9 +66,10 @@ public final class KeyPairFactory {
 
     public Outcome<GeneratedKeyPair> generate(Mechanism mechanism, KeyPairParameters parameters) {
         return switch (parameters) {
-            case KeyPairParameters.Rsa rsa when mechanism == Mechanism.RSA_PKCS_KEY_PAIR_GEN -> generateRsa(rsa);
+            case KeyPairParameters.Rsa rsa
+            when mechanism == Mechanism.RSA_PKCS_KEY_PAIR_GEN && pairCheck.canTest(KeyType.RSA) -> generateRsa(rsa);
             case KeyPairParameters.Ec ec
-            when mechanism == Mechanism.EC_KEY_PAIR_GEN && backends.have(PairwiseCheck.FOR_EC) -> generateEc(ec);
+            when mechanism == Mechanism.EC_KEY_PAIR_GEN && pairCheck.canTest(KeyType.EC) -> generateEc(ec);
             case KeyPairParameters.Octet(ParameterSet set)
             when mechanism.accepts(set.keyType())
                     && mechanism.algorithm() == Algorithm.OCTET_KEY_PAIR

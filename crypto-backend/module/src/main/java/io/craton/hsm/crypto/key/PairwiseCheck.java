@@ -12,6 +12,7 @@ import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.backend.OctetKey;
 import io.craton.hsm.crypto.encoding.OctetKeyEncoding;
+import io.craton.hsm.crypto.engine.Backends;
 import io.craton.hsm.crypto.engine.KeyLoader;
 import io.craton.hsm.crypto.engine.OctetKeyPrimitives;
 import io.craton.hsm.crypto.engine.Operations;
@@ -27,20 +28,31 @@ import java.util.function.Consumer;
  * 6.4.1.1; FIPS 140-3 IG 10.3.A).
  */
 public final class PairwiseCheck {
-    /** A backend that is tested alone may have a curve but lack this mechanism. */
-    static final Mechanism FOR_EC = Mechanism.ECDSA_SHA256;
-
     private static final byte[] MESSAGE = "pairwise consistency".getBytes(StandardCharsets.US_ASCII);
 
+    private final Backends backends;
     private final KeyLoader keys;
     private final Operations operations;
     private final Consumer<String> onFailure;
 
     /** @param onFailure called if a generated key pair fails the test */
-    public PairwiseCheck(KeyLoader keys, Operations operations, Consumer<String> onFailure) {
+    public PairwiseCheck(Backends backends, KeyLoader keys, Operations operations, Consumer<String> onFailure) {
+        this.backends = backends;
         this.keys = keys;
         this.operations = operations;
         this.onFailure = onFailure;
+    }
+
+    /**
+     * Whether RSA or EC pairs can be tested. A backend that runs alone may have the keys but lack the signature. Ask
+     * first: a generated pair that cannot be tested would put the module into the error state.
+     */
+    boolean canTest(KeyType type) {
+        return backends.have(signature(type));
+    }
+
+    private static Mechanism signature(KeyType type) {
+        return type == KeyType.EC ? Mechanism.ECDSA_SHA256 : Mechanism.SHA256_RSA_PKCS;
     }
 
     /**
@@ -91,7 +103,7 @@ public final class PairwiseCheck {
 
     /** {@code facts} are the attributes of the public key; {@code material} is PKCS#8. */
     boolean isPair(KeyType type, Attributes facts, Secret material) {
-        return signs(type, type == KeyType.EC ? FOR_EC : Mechanism.SHA256_RSA_PKCS, facts, material);
+        return signs(type, signature(type), facts, material);
     }
 
     private boolean signs(KeyType type, Mechanism mechanism, Attributes facts, Secret material) {
