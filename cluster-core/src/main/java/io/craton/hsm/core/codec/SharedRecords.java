@@ -14,6 +14,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.RecordedResult;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
@@ -130,7 +131,8 @@ final class SharedRecords {
                 .setUid(object.uid().toByteString())
                 .setIsPrivate(object.isPrivate())
                 .setAttributes(object.attributes().toByteString());
-        object.material().ifPresent(material -> proto.setMaterial(material.toByteString()));
+        object.material()
+                .ifPresent(material -> proto.setMaterial(material.blob().toByteString()));
         return proto.build();
     }
 
@@ -142,8 +144,8 @@ final class SharedRecords {
                 object.getIsPrivate(),
                 Check.octets(object.getAttributes(), 0, RecordLimits.MAX_ATTRIBUTES_BYTES, "object attributes"),
                 object.hasMaterial()
-                        ? Optional.of(Check.octets(
-                                object.getMaterial(), 1, RecordLimits.MAX_MATERIAL_BYTES, "object material"))
+                        ? Optional.of(new SealedMaterial(Check.octets(
+                                object.getMaterial(), 1, RecordLimits.MAX_MATERIAL_BYTES, "object material")))
                         : Optional.empty());
     }
 

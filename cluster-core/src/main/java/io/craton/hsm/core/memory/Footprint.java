@@ -3,6 +3,7 @@ package io.craton.hsm.core.memory;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;
 import java.util.Optional;
 
@@ -36,13 +37,13 @@ public record Footprint(long heapBytes, long lockedBytes) {
     }
 
     /** An object that is kept only decoded. */
-    public static Footprint of(Attributes attributes, Optional<Octets> sealedMaterial) {
+    public static Footprint of(Attributes attributes, Optional<SealedMaterial> sealedMaterial) {
         return ofObject(bytesOf(attributes), sealedMaterial);
     }
 
     /** The material is kept sealed, and a provider keeps up to two copies of a loaded key. */
-    private static Footprint ofObject(long attributeBytes, Optional<Octets> sealedMaterial) {
-        long material = sealedMaterial.map(Octets::length).orElse(0);
+    private static Footprint ofObject(long attributeBytes, Optional<SealedMaterial> sealedMaterial) {
+        long material = sealedMaterial.map(SealedMaterial::length).orElse(0);
         return new Footprint(OBJECT_BYTES + attributeBytes + 3 * material, material);
     }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.secret.SealedMaterial;
 import java.util.Optional;
 
 /**
@@ -13,9 +14,9 @@ import java.util.Optional;
  * @param material key material, always sealed; empty if there is none
  */
 public record StoredObject(
-        ObjectHandle handle, Octets uid, boolean isPrivate, Octets attributes, Optional<Octets> material) {
+        ObjectHandle handle, Octets uid, boolean isPrivate, Octets attributes, Optional<SealedMaterial> material) {
     /** The size of the attributes and the key material. */
     public int bytes() {
-        return attributes.length() + material.map(Octets::length).orElse(0);
+        return attributes.length() + material.map(SealedMaterial::length).orElse(0);
     }
 }

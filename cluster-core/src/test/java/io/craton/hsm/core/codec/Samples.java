@@ -19,6 +19,7 @@ import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.rotation.RotationSchedule;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionRequest;
@@ -221,7 +222,7 @@ final class Samples {
                 Octets.ofHex("a0a1a2a3a4a5a6a7a8a9aaabacadaeaf"),
                 isPrivate,
                 Octets.ofHex("c0ffee"),
-                isPrivate ? Optional.of(Octets.ofHex("5ea1ed")) : Optional.empty());
+                isPrivate ? Optional.of(new SealedMaterial(Octets.ofHex("5ea1ed"))) : Optional.empty());
     }
 
     private static PSortedMap<ObjectHandle, StoredObject> objects(StoredObject... all) {

@@ -15,6 +15,7 @@ import io.craton.hsm.core.codec.proto.RoleProto;
 import io.craton.hsm.core.codec.proto.TokenEventProto;
 import io.craton.hsm.core.codec.proto.TokenObjectDestroyedProto;
 import io.craton.hsm.core.codec.proto.TokenSessionClosedProto;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
@@ -146,7 +147,7 @@ final class TokenEventCodecTest {
                         Samples.OBJECT.uid(),
                         true,
                         Octets.wrap(new byte[attributes]),
-                        Optional.of(Octets.wrap(new byte[material]))));
+                        Optional.of(new SealedMaterial(Octets.wrap(new byte[material])))));
     }
 
     private static TokenEvent created(int count) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
@@ -105,7 +106,8 @@ final class TokenStatePartsTest {
     }
 
     private static StoredObject object(ObjectHandle handle) {
-        return new StoredObject(handle, Samples.OBJECT.uid(), true, Octets.wrap(new byte[200]), Optional.of(KEY));
+        return new StoredObject(
+                handle, Samples.OBJECT.uid(), true, Octets.wrap(new byte[200]), Optional.of(new SealedMaterial(KEY)));
     }
 
     private static TokenState with(TokenState state, StoredObject object) {

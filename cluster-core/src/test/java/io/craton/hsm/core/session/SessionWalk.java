@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
@@ -94,7 +95,9 @@ public final class SessionWalk {
                 octets(16),
                 random.nextBoolean(),
                 octets(random.nextInt(100)),
-                random.nextBoolean() ? Optional.of(octets(1 + random.nextInt(100))) : Optional.empty());
+                random.nextBoolean()
+                        ? Optional.of(new SealedMaterial(octets(1 + random.nextInt(100))))
+                        : Optional.empty());
     }
 
     private Octets octets(int length) {

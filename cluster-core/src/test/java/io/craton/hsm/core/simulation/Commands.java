@@ -3,6 +3,7 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
@@ -36,11 +37,14 @@ final class Commands {
                 new TokenCommand.CreateObjects(
                         cause,
                         session,
-                        List.of(new NewObject(UID, isPrivate, version(world), Optional.of(MATERIAL))),
+                        List.of(new NewObject(
+                                UID, isPrivate, version(world), Optional.of(new SealedMaterial(MATERIAL)))),
                         new UserAndTime(new KeyUser("web", false), 0));
             case ClientOperation.Change(var session, ObjectHandle key) ->
                 new TokenCommand.ChangeObject(
-                        cause, session, new StoredObject(key, UID, false, version(world), Optional.of(MATERIAL)));
+                        cause,
+                        session,
+                        new StoredObject(key, UID, false, version(world), Optional.of(new SealedMaterial(MATERIAL))));
             case ClientOperation.Destroy(var session, ObjectHandle key) ->
                 new TokenCommand.DestroyObject(cause, session, key);
         };

@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -40,7 +41,10 @@ final class TokenBuilder {
 
     static NewObject newObject(boolean isPrivate) {
         return new NewObject(
-                Octets.wrap(new byte[16]), isPrivate, Octets.ofHex("a0"), Optional.of(Octets.ofHex("5ea1ed")));
+                Octets.wrap(new byte[16]),
+                isPrivate,
+                Octets.ofHex("a0"),
+                Optional.of(new SealedMaterial(Octets.ofHex("5ea1ed"))));
     }
 
     /** An initialised token whose user PIN is set. */

@@ -18,6 +18,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.ArrayList;
@@ -72,8 +73,12 @@ final class TokenMachineTest {
         for (TokenWalk.Step step : TokenWalk.of(11, 300)) {
             TokenState state = step.after();
             List<StoredObject> sealed = state.objects().values().stream()
-                    .map(it ->
-                            new StoredObject(it.handle(), it.uid(), it.isPrivate(), it.attributes(), Optional.of(seal)))
+                    .map(it -> new StoredObject(
+                            it.handle(),
+                            it.uid(),
+                            it.isPrivate(),
+                            it.attributes(),
+                            Optional.of(new SealedMaterial(seal))))
                     .toList();
             TokenState after = TokenMachine.evolve(state, new TokenEvent.SealedAgain(sealed, Optional.of(seal)));
             assertThat(after.objects().values()).containsExactlyElementsOf(sealed);

@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ public final class TokenWalk {
                 octetsOf(16),
                 random.nextBoolean(),
                 octets(200),
-                random.nextBoolean() ? Optional.of(octets(300)) : Optional.empty());
+                random.nextBoolean() ? Optional.of(new SealedMaterial(octets(300))) : Optional.empty());
     }
 
     private String node() {

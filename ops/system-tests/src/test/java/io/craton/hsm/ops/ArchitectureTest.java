@@ -18,6 +18,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.hsm.StageClock;
+import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.crypto.CryptoModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -270,6 +272,39 @@ class ArchitectureTest {
                 .dependOnClassesThat(
                         nameMatching(ROOT + "crypto.((" + internal + ")\\..*|CryptoStart(\\$.*)?|BackendLoader.*)")
                                 .and(not(nameMatching(".*\\.(" + exported + ")(\\$.*)?"))))
+                .check(classes);
+    }
+
+    /**
+     * The edge and backups use the crypto module only for work that needs no key of a token. {@code begin} is limited to
+     * digests, because they cannot get a loaded key.
+     */
+    @Test
+    void letsTheEdgeReachKeyMaterialOnlyThroughTheCustodian() {
+        String keyless = "(random|secrets|pass|pinWrap|isInApprovedMode|digest|begin)\\(.*|checkValue\\(\\[B\\)";
+        String software = "UsableKey|KeyImport|GeneratedKeyPair|Encapsulation|KeyFingerprint|SoftwareCustodian";
+        noClasses()
+                .that(resideInAnyPackage(ROOT + "actors.edge..", ROOT + "ops.backup.."))
+                .should()
+                .accessTargetWhere(describe(
+                        "it is a key operation of the crypto module",
+                        access -> access.getTargetOwner().isEquivalentTo(CryptoModule.class)
+                                && !access.getTarget().getFullName().matches(".*\\.CryptoModule\\.(" + keyless + ")")))
+                .orShould()
+                .dependOnClassesThat(nameMatching(ROOT + "crypto\\.(.*\\.)?(" + software + ")"))
+                .check(classes);
+    }
+
+    /** Whoever has the bytes of sealed material and a sealer could read the key without its custodian. */
+    @Test
+    void keepsSealedMaterialOpaque() {
+        noClasses()
+                .that(not(resideInAnyPackage(ROOT + "core.secret", ROOT + "core.codec", ROOT + "crypto.custody")))
+                .should()
+                .accessTargetWhere(describe(
+                        "it reads or makes sealed material",
+                        access -> access.getTargetOwner().isEquivalentTo(SealedMaterial.class)
+                                && !access.getName().equals("length")))
                 .check(classes);
     }
 

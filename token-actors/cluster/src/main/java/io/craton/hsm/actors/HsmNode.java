@@ -28,6 +28,7 @@ import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.LoginSecrets;
 import java.time.Clock;
@@ -125,6 +126,7 @@ public final class HsmNode implements AutoCloseable {
                 consensus,
                 tokens,
                 crypto,
+                new SoftwareCustodian(crypto),
                 clusterKey,
                 dispatcher,
                 memory,

@@ -11,6 +11,7 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.Pin;
@@ -67,7 +68,14 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Optional<TokenBackups> tokenBackups() {
         InMemoryNode.Internals it = node.internals();
-        return Optional.of(new TokenBackups(it.tokens(), it.crypto(), it.key(), "test", "1", PinWrap.MIN_ITERATIONS));
+        return Optional.of(new TokenBackups(
+                it.tokens(),
+                it.crypto(),
+                new SoftwareCustodian(it.crypto()),
+                it.key(),
+                "test",
+                "1",
+                PinWrap.MIN_ITERATIONS));
     }
 
     @Override

@@ -15,9 +15,10 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;
-import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,12 +29,12 @@ import java.util.function.UnaryOperator;
 
 /**
  * Converts the objects of one token between their stored form and their form in a backup, where attributes are plain
- * and key material is sealed under the file key. Key material is never outside secret memory in between.
+ * and the custodian seals key material under the file key. Key material is never outside secret memory in between.
  *
  * @param privateObjects seals with the data key of the token
  * @param publicObjects seals with the cluster key
  */
-record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects, Sealer file) {
+record BackedUpObjects(KeyCustodian custodian, SlotId slot, Sealer privateObjects, Sealer publicObjects, Sealer file) {
     /** A restored key was outside the cluster, and the file may be forged. It is marked like an unwrapped key. */
     private static final List<AttributeType> ORIGIN =
             List.of(AttributeType.LOCAL, AttributeType.ALWAYS_SENSITIVE, AttributeType.NEVER_EXTRACTABLE);
@@ -66,10 +67,10 @@ record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects,
                 stored.isPrivate(),
                 Octets.wrap(AttributesCodec.encode(attributes)),
                 stored.material().map(blob -> {
-                    try (Secret material = keeper(stored)
-                            .openSecret(blob, SealContext.of(slot, stored.uid(), true))
+                    try (KeyMaterial material = KeyMaterial.unseal(
+                                    blob, keeper(stored), SealContext.of(slot, stored.uid(), true))
                             .orElseThrow(() -> new IllegalStateException("a stored object fails authentication"))) {
-                        return file.seal(material, stored.uid().toByteArray());
+                        return custodian.backUp(material, file, stored.uid().toByteArray());
                     }
                 }));
     }
@@ -98,14 +99,15 @@ record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects,
                         ? privateObjects.seal(encoded, SealContext.of(slot, saved.uid(), false))
                         : Octets.wrap(encoded),
                 saved.material().map(blob -> {
-                    try (Secret material = opened(saved, blob)) {
-                        return keeper(saved).seal(material, SealContext.of(slot, saved.uid(), true));
+                    try (KeyMaterial material = opened(saved, blob)) {
+                        return material.seal(keeper(saved), SealContext.of(slot, saved.uid(), true));
                     }
                 }));
     }
 
-    private Secret opened(StoredObject saved, Octets blob) {
-        return file.openSecret(blob, saved.uid().toByteArray())
+    private KeyMaterial opened(StoredObject saved, SealedMaterial blob) {
+        return custodian
+                .restore(blob, file, saved.uid().toByteArray())
                 .orElseThrow(() -> new CorruptRecordException("key material fails authentication"));
     }
 
@@ -115,28 +117,27 @@ record BackedUpObjects(SlotId slot, Sealer privateObjects, Sealer publicObjects,
      *
      * @throws CorruptRecordException if the key is invalid, or claims the public key of another one
      */
-    void checkKey(StoredObject saved, CryptoModule crypto) {
+    void checkKey(StoredObject saved) {
         Attributes key = checked(saved);
         ObjectClass objectClass = key.objectClass().orElseThrow();
         if (!objectClass.isKey()) {
             return;
         }
-        KeyType type = key.keyType().orElseThrow();
         Outcome<Attributes> facts = objectClass == ObjectClass.SECRET_KEY
                 ? Outcome.done(Attributes.NONE)
                 : saved.material()
                         .map(blob -> {
-                            try (Secret material = opened(saved, blob)) {
-                                return crypto.importPkcs8(type, material);
+                            try (KeyMaterial material = opened(saved, blob)) {
+                                return custodian.accept(key, material);
                             }
                         })
-                        .orElseGet(() -> crypto.importKey(objectClass, type, key, Map.of()))
+                        .orElseGet(() -> custodian.importKey(key, Map.of()))
                         .map(imported -> {
-                            imported.material().ifPresent(Secret::close);
+                            imported.close();
                             return imported.facts();
                         });
         // Approved mode may lack the algorithm of a key that it would not use anyway.
-        boolean isUnusable = crypto.isInApprovedMode() && !key.flag(AttributeType.VENDOR_FIPS_APPROVED);
+        boolean isUnusable = custodian.isInApprovedMode() && !key.flag(AttributeType.VENDOR_FIPS_APPROVED);
         Check.that(
                 facts.isDone()
                         ? facts.flatMap(it -> ObjectRules.withCheckedFacts(key, it))

@@ -18,6 +18,7 @@ import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.PinWrap;
@@ -52,6 +53,7 @@ import java.util.function.UnaryOperator;
 public record TokenBackups(
         WholeTokens tokens,
         CryptoModule crypto,
+        KeyCustodian custodian,
         ClusterKey clusterKey,
         String cluster,
         String version,
@@ -119,7 +121,7 @@ public record TokenBackups(
     public TokenManifest verify(Path backup, TokenBackupKey key) throws BackupException {
         try (DataKey unused = DataKey.generate(crypto::random)) {
             BackedUpObjects objects = objects(new SlotId(0), unused, key);
-            return read(backup, key, objects, 0, it -> objects.checkKey(it, crypto), _ -> true);
+            return read(backup, key, objects, 0, objects::checkKey, _ -> true);
         }
     }
 
@@ -217,7 +219,7 @@ public record TokenBackups(
                 TokenPart saved = RestoreRecords.decode(record.get());
                 saved.objects().forEach(check);
                 TokenPart part = saved.renumbered(number)
-                        .withObjects(it -> objects.fromBackup(it, number, crypto.isInApprovedMode()));
+                        .withObjects(it -> objects.fromBackup(it, number, custodian.isInApprovedMode()));
                 part.objects().forEach(it -> Check.that(seen.add(it.handle()), "two objects with one handle"));
                 Check.that(
                         RestoreRecords.encode(part).length < WireLimits.MAX_MESSAGE_BYTES - 1024,
@@ -237,6 +239,7 @@ public record TokenBackups(
 
     private BackedUpObjects objects(SlotId slot, DataKey dataKey, TokenBackupKey key) {
         return new BackedUpObjects(
+                custodian,
                 slot,
                 dataKey.sealer(),
                 clusterKey.sealer(Purpose.OBJECT),

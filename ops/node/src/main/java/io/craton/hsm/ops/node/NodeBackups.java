@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.backup.TokenBackups;
@@ -20,6 +21,7 @@ final class NodeBackups {
         return new TokenBackups(
                 parts.wholeTokens(),
                 foundation.crypto(),
+                new SoftwareCustodian(foundation.crypto()),
                 foundation.clusterKey(),
                 configuration.cluster().name(),
                 ProgramVersion.number(),

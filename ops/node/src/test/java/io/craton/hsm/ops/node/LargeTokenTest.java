@@ -11,6 +11,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
@@ -126,7 +127,7 @@ class LargeTokenTest {
                     numbered(i, 16),
                     true,
                     numbered(i, ATTRIBUTES_BYTES),
-                    Optional.of(numbered(i, MATERIAL_BYTES)));
+                    Optional.of(new SealedMaterial(numbered(i, MATERIAL_BYTES))));
             token = TokenMachine.evolve(
                     token,
                     new TokenEvent.ObjectsCreated(

@@ -15,6 +15,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -23,6 +24,7 @@ import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -149,7 +151,14 @@ class TokenRestoreIT {
         try (TokenBackupKey key = TokenBackupKey.withShares(node.crypto(), 2, 2);
                 DataKey dataKey = DataKey.generate(node.crypto()::random);
                 OutputStream out = Files.newOutputStream(file)) {
-            new TokenBackups(node.tokens(), node.crypto(), node.key(), "other", "test", 0)
+            new TokenBackups(
+                            node.tokens(),
+                            node.crypto(),
+                            new SoftwareCustodian(node.crypto()),
+                            node.key(),
+                            "other",
+                            "test",
+                            0)
                     .write(token, dataKey, key, out);
             Files.writeString(directory.resolve("share-1"), key.shares().getFirst());
             Files.writeString(directory.resolve("share-2"), key.shares().getLast());
@@ -171,6 +180,7 @@ class TokenRestoreIT {
                 uid,
                 false,
                 Octets.wrap(AttributesCodec.encode(attributes)),
-                Optional.of(clusterKey.sealer(Purpose.OBJECT).seal(new byte[32], SealContext.of(slot, uid, true))));
+                Optional.of(new SealedMaterial(
+                        clusterKey.sealer(Purpose.OBJECT).seal(new byte[32], SealContext.of(slot, uid, true)))));
     }
 }

@@ -42,6 +42,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
@@ -128,6 +129,7 @@ public final class Edge implements AutoCloseable {
             Consensus consensus,
             TokenClient client,
             CryptoModule crypto,
+            KeyCustodian custodian,
             ClusterKey clusterKey,
             CryptoDispatcher dispatcher,
             NodeMemory memory,
@@ -163,38 +165,47 @@ public final class Edge implements AutoCloseable {
                 .scheduler()
                 .scheduleWithFixedDelay(
                         SWEEP, SWEEP, replica::dropStale, system.system().executionContext());
-        BuiltInObjects builtIn = new BuiltInObjects(crypto.mechanisms(), crypto.isInApprovedMode(), transit);
+        BuiltInObjects builtIn = new BuiltInObjects(custodian.mechanisms(), custodian.isInApprovedMode(), transit);
         ObjectResolver access = new ObjectResolver(
                 client,
                 registry,
                 sessions,
                 replica,
                 builtIn,
-                new ApprovedKeyFilter(crypto.isInApprovedMode()),
+                new ApprovedKeyFilter(custodian.isInApprovedMode()),
                 new TokenSearch(client, consensus.self()),
                 new KeyStateGate(client, tokens, time, consensus.self()),
                 consensus.self());
         OperationMeter meter = new OperationMeter();
-        KeyLoans loans = new KeyLoans(client, sessions, access, crypto, transit);
-        DataPlane data =
-                new DataPlane(registry, access, crypto, dispatcher, meter, loans, new EncryptionBudget(client), limits);
+        KeyLoans loans = new KeyLoans(client, sessions, access, crypto, custodian, transit);
+        DataPlane data = new DataPlane(
+                registry,
+                access,
+                crypto,
+                custodian,
+                dispatcher,
+                meter,
+                loans,
+                new EncryptionBudget(client, custodian),
+                limits);
         ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept);
-        ObjectFactory factory = new ObjectFactory(registry, sessions, access, crypto, dispatcher, placement);
-        KeyTransport transport = new KeyTransport(access, data, factory, crypto, system::keyPolicy);
+        ObjectFactory factory = new ObjectFactory(registry, sessions, access, crypto, custodian, dispatcher, placement);
+        KeyTransport transport = new KeyTransport(access, data, factory, custodian, system::keyPolicy);
         HsmService service = new EdgeService(
                 crypto,
+                custodian,
                 clusterKey,
                 registry,
                 sessions,
                 parking,
-                new ObjectService(registry, sessions, access, crypto, limits),
+                new ObjectService(registry, sessions, access, custodian, limits),
                 new ObjectFinder(access.grants(), registry, sessions, replica, builtIn),
                 factory,
-                new KeyPairFactory(factory, access, crypto, dispatcher, placement),
+                new KeyPairFactory(factory, access, custodian, dispatcher, placement),
                 data,
                 transport,
-                new TlsKeyDerivation(access, data, factory, transport, crypto),
-                new KeyEncapsulation(access, data, factory, crypto, system::keyPolicy),
+                new TlsKeyDerivation(access, data, factory, transport, custodian),
+                new KeyEncapsulation(access, data, factory, system::keyPolicy),
                 loans,
                 memory.requests(),
                 slots,
@@ -214,7 +225,9 @@ public final class Edge implements AutoCloseable {
                 meter,
                 keyUses,
                 new RotationService(
-                        client, new SuccessorFactory(factory, placement, crypto, dispatcher, transit), slots),
+                        client,
+                        new SuccessorFactory(factory, placement, crypto, custodian, dispatcher, transit),
+                        slots),
                 new ResealingService(consensus, client, registry, clusterKey));
     }
 

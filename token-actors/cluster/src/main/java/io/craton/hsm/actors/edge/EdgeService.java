@@ -35,6 +35,7 @@ import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -45,6 +46,7 @@ import java.util.function.BooleanSupplier;
 /** This node's {@link HsmService}. Delegates each request to the part that handles it. */
 final class EdgeService implements HsmService {
     private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final ClusterKey clusterKey;
     private final SessionRegistry registry;
     private final SessionService sessions;
@@ -64,6 +66,7 @@ final class EdgeService implements HsmService {
 
     EdgeService(
             CryptoModule crypto,
+            KeyCustodian custodian,
             ClusterKey clusterKey,
             SessionRegistry registry,
             SessionService sessions,
@@ -81,6 +84,7 @@ final class EdgeService implements HsmService {
             int slots,
             BooleanSupplier isOperational) {
         this.crypto = crypto;
+        this.custodian = custodian;
         this.clusterKey = clusterKey;
         this.registry = registry;
         this.sessions = sessions;
@@ -116,12 +120,12 @@ final class EdgeService implements HsmService {
 
     @Override
     public List<ServedMechanism> mechanisms() {
-        return crypto.mechanisms();
+        return custodian.mechanisms();
     }
 
     @Override
     public ServiceIndicator indicator(Mechanism mechanism, Operation operation) {
-        return crypto.indicator(mechanism, operation);
+        return custodian.indicator(mechanism, operation);
     }
 
     @Override
@@ -238,8 +242,7 @@ final class EdgeService implements HsmService {
                 Operation.SIGN,
                 use,
                 data,
-                (key, parameters) ->
-                        crypto.sign(key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
+                (key, parameters) -> key.sign(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
     private Outcome<Outcome.Unit> verify(
@@ -249,8 +252,8 @@ final class EdgeService implements HsmService {
                 session,
                 Operation.VERIFY,
                 use,
-                key -> crypto.verify(
-                        key, use.mechanism(), use.parameters(), data.array(), data.offset(), data.length(), signature));
+                key -> key.verify(
+                        use.mechanism(), use.parameters(), data.array(), data.offset(), data.length(), signature));
     }
 
     private Outcome<byte[]> signRecover(Call call, SessionHandle session, OperationSpec use, Input data) {
@@ -260,8 +263,8 @@ final class EdgeService implements HsmService {
                 Operation.SIGN_RECOVER,
                 use,
                 data,
-                (key, parameters) -> crypto.signRecoverably(
-                        key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
+                (key, parameters) ->
+                        key.signRecoverably(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
     private Outcome<byte[]> verifyRecover(Call call, SessionHandle session, OperationSpec use, Input signature) {
@@ -270,13 +273,8 @@ final class EdgeService implements HsmService {
                 session,
                 Operation.VERIFY_RECOVER,
                 use,
-                key -> crypto.recover(
-                        key,
-                        use.mechanism(),
-                        use.parameters(),
-                        signature.array(),
-                        signature.offset(),
-                        signature.length()));
+                key -> key.recover(
+                        use.mechanism(), use.parameters(), signature.array(), signature.offset(), signature.length()));
     }
 
     private Outcome<byte[]> encrypt(Call call, SessionHandle session, OperationSpec use, Input data) {
@@ -285,8 +283,7 @@ final class EdgeService implements HsmService {
                 session,
                 Operation.ENCRYPT,
                 use,
-                key -> crypto.encrypt(
-                        key, use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
+                key -> key.encrypt(use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
     }
 
     private Outcome<byte[]> decrypt(Call call, SessionHandle session, OperationSpec use, Input data) {
@@ -297,7 +294,7 @@ final class EdgeService implements HsmService {
                 use,
                 data,
                 (key, parameters) ->
-                        crypto.decrypt(key, use.mechanism(), parameters, data.array(), data.offset(), data.length()));
+                        key.decrypt(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
     @Override

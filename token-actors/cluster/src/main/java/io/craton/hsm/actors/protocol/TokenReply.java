@@ -23,6 +23,7 @@ import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.core.rotation.Successor;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.usage.KeyStatistics;
 import java.util.List;
@@ -68,7 +69,7 @@ public sealed interface TokenReply extends ClusterMessage {
             boolean granted,
             Octets uid,
             Attributes attributes,
-            Optional<Octets> material,
+            Optional<SealedMaterial> material,
             Optional<Role> login,
             long term,
             long stamp)

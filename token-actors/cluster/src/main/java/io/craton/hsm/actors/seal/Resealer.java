@@ -2,6 +2,7 @@ package io.craton.hsm.actors.seal;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.Decision;
@@ -10,6 +11,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
@@ -81,7 +83,7 @@ public final class Resealer {
         for (StoredObject object : all) {
             if (isFormer(object)) {
                 bytes += object.attributes().length()
-                        + object.material().map(Octets::length).orElse(0);
+                        + object.material().map(SealedMaterial::length).orElse(0);
                 if (!sealed.isEmpty() && bytes > MAX_BYTES || sealed.size() == TokenLimits.MAX_OBJECTS_AT_ONCE) {
                     break;
                 }
@@ -95,8 +97,8 @@ public final class Resealer {
         Optional<Octets> attributes = object.isPrivate()
                 ? objects.sealAgain(object.attributes(), SealContext.of(slot, object.uid(), false))
                 : Optional.of(object.attributes());
-        Optional<Octets> material =
-                object.material().flatMap(blob -> objects.sealAgain(blob, SealContext.of(slot, object.uid(), true)));
+        Optional<SealedMaterial> material = object.material()
+                .flatMap(blob -> KeyMaterial.reseal(blob, objects, objects, SealContext.of(slot, object.uid(), true)));
         return attributes
                 .filter(_ -> material.isPresent() == object.material().isPresent())
                 .map(it -> new StoredObject(object.handle(), object.uid(), object.isPrivate(), it, material));
@@ -104,6 +106,8 @@ public final class Resealer {
 
     private boolean isFormer(StoredObject object) {
         return object.isPrivate() && objects.isFormer(object.attributes())
-                || object.material().filter(objects::isFormer).isPresent();
+                || object.material()
+                        .filter(blob -> KeyMaterial.needsResealing(blob, objects))
+                        .isPresent();
     }
 }

@@ -7,12 +7,13 @@ import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -88,13 +89,14 @@ final class ObjectVault implements AutoCloseable {
                 arrived.uid(),
                 arrived.isPrivate(),
                 attributes,
-                arrived.material().map(blob -> {
-                    try (Secret material = transit.openSecret(blob, context(arrived.uid(), Part.MATERIAL))
-                            .orElseThrow(
-                                    () -> new IllegalStateException("key material was not sealed by this cluster"))) {
-                        return keeper(arrived.isPrivate()).seal(material, context(arrived.uid(), Part.MATERIAL));
-                    }
-                }));
+                arrived.material()
+                        .map(blob -> KeyMaterial.reseal(
+                                        blob,
+                                        transit,
+                                        keeper(arrived.isPrivate()),
+                                        context(arrived.uid(), Part.MATERIAL))
+                                .orElseThrow(() ->
+                                        new IllegalStateException("key material was not sealed by this cluster"))));
     }
 
     /** The object's attributes; empty for a private object while nobody is logged in. */
@@ -202,16 +204,12 @@ final class ObjectVault implements AutoCloseable {
     }
 
     /** The object's key material, sealed for transit to a lease holder. */
-    Optional<Octets> materialForLease(StoredObject object, TokenState state) {
+    Optional<SealedMaterial> materialForLease(StoredObject object, TokenState state) {
         follow(state);
-        return object.material().map(blob -> {
-            byte[] context = context(object.uid(), Part.MATERIAL);
-            try (Secret material = keeper(object.isPrivate())
-                    .openSecret(blob, context)
-                    .orElseThrow(() -> new IllegalStateException("a stored object fails authentication"))) {
-                return transit.seal(material, context);
-            }
-        });
+        return object.material()
+                .map(blob -> KeyMaterial.reseal(
+                                blob, keeper(object.isPrivate()), transit, context(object.uid(), Part.MATERIAL))
+                        .orElseThrow(() -> new IllegalStateException("a stored object fails authentication")));
     }
 
     /** The object with new attributes. Its privacy and key material do not change. */

@@ -65,6 +65,7 @@ import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.core.rotation.RotationSchedule;
 import io.craton.hsm.core.rotation.Successor;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.RotationCommand;
@@ -106,6 +107,7 @@ public final class MessageRegistry {
             new Entry(20, Optional.class),
             new Entry(21, List.class),
             new Entry(22, ActorRef.class),
+            new Entry(23, SealedMaterial.class),
             new Entry(30, ApplicationId.class),
             new Entry(31, RequestId.class),
             new Entry(32, SlotId.class),

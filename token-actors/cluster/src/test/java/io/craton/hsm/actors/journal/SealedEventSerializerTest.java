@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionMachine;
 import io.craton.hsm.core.session.SessionRequest;
@@ -141,7 +142,11 @@ class SealedEventSerializerTest {
         SessionHandle handle = SessionHandle.of(new SlotId(3), 9);
         Octets material = key.sealer(Purpose.OBJECT).seal(new byte[32], UID);
         StoredObject object = new StoredObject(
-                ObjectHandle.ofSession(handle, 1), Octets.wrap(UID), false, Octets.EMPTY, Optional.of(material));
+                ObjectHandle.ofSession(handle, 1),
+                Octets.wrap(UID),
+                false,
+                Octets.EMPTY,
+                Optional.of(new SealedMaterial(material)));
         return SessionMachine.evolve(
                 SessionState.fresh(handle), new SessionEvent.ObjectsCreated(new SessionRequest(4), List.of(object)));
     }
@@ -191,7 +196,11 @@ class SealedEventSerializerTest {
         Octets attributes = Octets.wrap(new byte[60_000]);
         for (int i = 1; i <= 64; i++) {
             StoredObject object = new StoredObject(
-                    ObjectHandle.ofToken(i), Octets.wrap(UID), false, attributes, Optional.of(Octets.wrap(UID)));
+                    ObjectHandle.ofToken(i),
+                    Octets.wrap(UID),
+                    false,
+                    attributes,
+                    Optional.of(new SealedMaterial(Octets.wrap(UID))));
             token = TokenMachine.evolve(
                     token,
                     new TokenEvent.ObjectsCreated(
@@ -224,7 +233,7 @@ class SealedEventSerializerTest {
                 Octets.wrap(UID),
                 true,
                 Octets.wrap(UID),
-                Optional.of(Octets.wrap(UID)));
+                Optional.of(new SealedMaterial(Octets.wrap(UID))));
     }
 
     private SerializerWithStringManifest serializer(byte keyByte) {

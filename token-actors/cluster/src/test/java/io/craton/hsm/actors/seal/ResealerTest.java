@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.Result;
@@ -44,7 +45,12 @@ class ResealerTest {
 
     private static StoredObject publicKey(int number, Sealer sealer) {
         Octets material = sealer.seal(new byte[] {(byte) number}, SealContext.of(SLOT, uid(number), true));
-        return new StoredObject(ObjectHandle.ofToken(number), uid(number), false, Octets.EMPTY, Optional.of(material));
+        return new StoredObject(
+                ObjectHandle.ofToken(number),
+                uid(number),
+                false,
+                Octets.EMPTY,
+                Optional.of(new SealedMaterial(material)));
     }
 
     private static TokenState state(ClusterKey key, StoredObject... more) {
@@ -110,7 +116,8 @@ class ResealerTest {
                     .allSatisfy(i -> assertThat(reader.open(
                                     sealed.object(ObjectHandle.ofToken(i))
                                             .flatMap(StoredObject::material)
-                                            .orElseThrow(),
+                                            .orElseThrow()
+                                            .blob(),
                                     SealContext.of(SLOT, uid(i), true)))
                             .hasValue(new byte[] {i.byteValue()}));
             assertThat(onlyNew.sealer(Purpose.LOGIN).open(state.loginKey().orElseThrow(), SealContext.ofLoginKey(SLOT)))
@@ -139,7 +146,11 @@ class ResealerTest {
             Octets ofToken = Octets.wrap(
                     ByteBuffer.allocate(80).put((byte) 1).put((byte) 0x40).array());
             StoredObject own = new StoredObject(
-                    ObjectHandle.ofToken(OBJECTS + 2), uid(OBJECTS + 2), true, ofToken, Optional.of(ofToken));
+                    ObjectHandle.ofToken(OBJECTS + 2),
+                    uid(OBJECTS + 2),
+                    true,
+                    ofToken,
+                    Optional.of(new SealedMaterial(ofToken)));
             TokenState state = state(key, strange, own);
             Resealer seals = new Resealer(key);
             assertThat(seals.count(state)).isEqualTo(1);

@@ -49,6 +49,7 @@ import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.core.rotation.RotationSchedule;
 import io.craton.hsm.core.rotation.Successor;
+import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.RotationCommand;
@@ -243,7 +244,7 @@ class TravellingMessagesTest {
                                 1,
                                 RotationCommand.Staging.NEVER,
                                 PLAN,
-                                List.of(new NewObject(BLOB, true, BLOB, Optional.of(BLOB))),
+                                List.of(new NewObject(BLOB, true, BLOB, Optional.of(new SealedMaterial(BLOB)))),
                                 BY.user()),
                         replyTo),
                 new TokenMessage.ChangeRotation(new RotationCommand.Complete(OBJECT, 1, true, BY.user()), replyTo),
@@ -284,7 +285,8 @@ class TravellingMessagesTest {
                 new TokenReply.LeasedSearch(List.of(OBJECT), new SearchGrant(4, -7, true, List.of(1L, 1L << 40))),
                 new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21),
                 new TokenReply.SessionFacts(false, Optional.empty(), 4, 21),
-                new TokenReply.LeasedObject(OBJECT, true, BLOB, ATTRIBUTES, Optional.of(BLOB), Optional.empty(), 4, 21),
+                new TokenReply.LeasedObject(
+                        OBJECT, true, BLOB, ATTRIBUTES, Optional.of(new SealedMaterial(BLOB)), Optional.empty(), 4, 21),
                 new TokenReply.RotationRefused(RotationRefusal.NOT_DUE),
                 new TokenReply.Planned(PLAN),
                 new TokenReply.Versions(List.of(new KeySummary(
@@ -378,7 +380,7 @@ class TravellingMessagesTest {
     }
 
     private static List<TokenCommand> travelling() {
-        NewObject object = new NewObject(BLOB, true, BLOB, Optional.of(BLOB));
+        NewObject object = new NewObject(BLOB, true, BLOB, Optional.of(new SealedMaterial(BLOB)));
         return List.of(
                 new TokenCommand.OpenSession(CAUSE, true, "n2/0011"),
                 new TokenCommand.CloseSession(CAUSE, SESSION),

@@ -17,8 +17,7 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.crypto.CryptoModule;
-import io.craton.hsm.crypto.Encapsulation;
+import io.craton.hsm.crypto.custody.OpenKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,19 +27,13 @@ public final class KeyEncapsulation {
     private final ObjectResolver access;
     private final DataPlane data;
     private final ObjectFactory factory;
-    private final CryptoModule crypto;
     private final Supplier<KeyPolicy> keyPolicy;
 
     public KeyEncapsulation(
-            ObjectResolver access,
-            DataPlane data,
-            ObjectFactory factory,
-            CryptoModule crypto,
-            Supplier<KeyPolicy> keyPolicy) {
+            ObjectResolver access, DataPlane data, ObjectFactory factory, Supplier<KeyPolicy> keyPolicy) {
         this.access = access;
         this.data = data;
         this.factory = factory;
-        this.crypto = crypto;
         this.keyPolicy = keyPolicy;
     }
 
@@ -59,13 +52,13 @@ public final class KeyEncapsulation {
                                 session,
                                 Operation.ENCAPSULATE,
                                 use,
-                                key -> crypto.encapsulate(key, use.mechanism(), use.parameters(), bytes)))
+                                key -> key.encapsulate(use.mechanism(), use.parameters(), bytes)))
                         .flatMap(made -> factory.receive(call, session, with(attributes, made), made.secret())))
                 .flatMap(key ->
                         access.open(call, session, key).map(resolved -> new EncapsulatedKey(key, sent(resolved))));
     }
 
-    private static Attributes with(Attributes attributes, Encapsulation made) {
+    private static Attributes with(Attributes attributes, OpenKey.Encapsulated made) {
         return attributes.toBuilder()
                 .put(AttributeType.CIPHERTEXT, Octets.copyOf(made.ciphertext()))
                 .build();
@@ -94,8 +87,7 @@ public final class KeyEncapsulation {
                                         session,
                                         Operation.DECAPSULATE,
                                         use,
-                                        key -> crypto.decapsulate(
-                                                key, use.mechanism(), use.parameters(), ciphertext, bytes)),
+                                        key -> key.decapsulate(use.mechanism(), use.parameters(), ciphertext, bytes)),
                                 KeyTransport::ofUnwrappingKey))
                         .flatMap(secret -> factory.receive(call, session, attributes, secret)));
     }

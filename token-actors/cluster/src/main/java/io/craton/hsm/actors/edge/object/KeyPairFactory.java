@@ -3,7 +3,6 @@ package io.craton.hsm.actors.edge.object;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyPairHandles;
@@ -12,16 +11,13 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
-import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyPairAttributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.object.stateful.StatefulScheme;
-import io.craton.hsm.crypto.CryptoModule;
-import io.craton.hsm.crypto.key.GeneratedKeyPair;
-import io.craton.hsm.crypto.key.KeyPairParameters;
+import io.craton.hsm.crypto.custody.CheckedKey;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,19 +25,19 @@ import java.util.Optional;
 public final class KeyPairFactory {
     private final ObjectFactory factory;
     private final ObjectResolver access;
-    private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final CryptoDispatcher dispatcher;
     private final ObjectPlacement placement;
 
     public KeyPairFactory(
             ObjectFactory factory,
             ObjectResolver access,
-            CryptoModule crypto,
+            KeyCustodian custodian,
             CryptoDispatcher dispatcher,
             ObjectPlacement placement) {
         this.factory = factory;
         this.access = access;
-        this.crypto = crypto;
+        this.custodian = custodian;
         this.dispatcher = dispatcher;
         this.placement = placement;
     }
@@ -77,7 +73,7 @@ public final class KeyPairFactory {
         return before.flatMap(made -> {
             if (made.isEmpty()) {
                 return dispatcher
-                        .onCallerThread(call, pace, () -> crypto.generateKeyPair(mechanism, parameters(pair.wanted())))
+                        .onCallerThread(call, pace, () -> custodian.generateKeyPair(mechanism, pair.wanted()))
                         .flatMap(generated -> placePair(call, session, pair, generated));
             }
             return isTogether
@@ -86,26 +82,15 @@ public final class KeyPairFactory {
         });
     }
 
-    static KeyPairParameters parameters(KeyPairAttributes.Wanted wanted) {
-        return switch (wanted) {
-            case KeyPairAttributes.Wanted.Rsa(int bits, Octets exponent) -> new KeyPairParameters.Rsa(bits, exponent);
-            case KeyPairAttributes.Wanted.Ec(Octets curve) -> new KeyPairParameters.Ec(curve);
-            case KeyPairAttributes.Wanted.Stateful(StatefulScheme scheme) -> new KeyPairParameters.Stateful(scheme);
-            case KeyPairAttributes.Wanted.Octet(ParameterSet set) -> new KeyPairParameters.Octet(set);
-        };
-    }
-
     /**
      * Stores both keys in one event if both belong to the token or both to the session, so that the pair is created
      * atomically.
      */
     private Outcome<KeyPairHandles> placePair(
-            Call call, SessionHandle session, KeyPairAttributes pair, GeneratedKeyPair generated) {
-        try (Draft publicKey =
-                        new Draft(ObjectRules.withFacts(pair.publicKey(), generated.publicFacts()), Optional.empty());
-                Draft privateKey = new Draft(
-                        ObjectRules.withFacts(pair.privateKey(), generated.publicFacts()),
-                        Optional.of(generated.privateMaterial()))) {
+            Call call, SessionHandle session, KeyPairAttributes pair, CheckedKey generated) {
+        try (Draft publicKey = new Draft(ObjectRules.withFacts(pair.publicKey(), generated.facts()), Optional.empty());
+                Draft privateKey =
+                        new Draft(ObjectRules.withFacts(pair.privateKey(), generated.facts()), generated.material())) {
             if (publicKey.isOnToken() == privateKey.isOnToken()) {
                 return placement
                         .place(call, session, List.of(publicKey, privateKey))

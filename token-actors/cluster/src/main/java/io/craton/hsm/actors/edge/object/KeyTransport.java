@@ -9,6 +9,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -17,10 +18,10 @@ import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.crypto.CryptoModule;
-import io.craton.hsm.crypto.engine.UsableKey;
-import io.craton.hsm.crypto.key.KeyImport;
+import io.craton.hsm.crypto.custody.CheckedKey;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
+import io.craton.hsm.crypto.custody.OpenKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,19 +34,19 @@ public final class KeyTransport {
     private final ObjectResolver access;
     private final DataPlane data;
     private final ObjectFactory factory;
-    private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final Supplier<KeyPolicy> keyPolicy;
 
     public KeyTransport(
             ObjectResolver access,
             DataPlane data,
             ObjectFactory factory,
-            CryptoModule crypto,
+            KeyCustodian custodian,
             Supplier<KeyPolicy> keyPolicy) {
         this.access = access;
         this.data = data;
         this.factory = factory;
-        this.crypto = crypto;
+        this.custodian = custodian;
         this.keyPolicy = keyPolicy;
     }
 
@@ -79,9 +80,9 @@ public final class KeyTransport {
                                 KeyTransport::ofWrappingKey)));
     }
 
-    private Outcome<byte[]> wrap(UsableKey wrappingKey, OperationSpec use, ObjectResolver.Resolved key) {
-        try (Secret value = key.object().material().orElseThrow()) {
-            return crypto.wrap(wrappingKey, use.mechanism(), use.parameters(), value);
+    private Outcome<byte[]> wrap(OpenKey wrappingKey, OperationSpec use, ObjectResolver.Resolved key) {
+        try (KeyMaterial value = key.object().material().orElseThrow()) {
+            return wrappingKey.wrap(use.mechanism(), use.parameters(), value);
         }
     }
 
@@ -103,8 +104,8 @@ public final class KeyTransport {
                                                                 .get()
                                                                 .checkUnwrap(
                                                                         attributes, unwrappingKey, use.mechanism()))
-                                                        .flatMap(_ -> crypto.unwrap(
-                                                                usable, use.mechanism(), use.parameters(), wrapped))),
+                                                        .flatMap(_ -> usable.unwrap(
+                                                                use.mechanism(), use.parameters(), wrapped))),
                                         KeyTransport::ofUnwrappingKey)
                                 .flatMap(value -> factory.receive(call, session, attributes, value))));
     }
@@ -186,16 +187,25 @@ public final class KeyTransport {
                         .enforce(ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
                         .map(_ -> attributes))
                 .flatMap(attributes -> derived(call, session, use, others, template.attributes())
-                        .flatMap(value -> {
-                            try (value) {
-                                Octets bytesOfValue = value.withBytes(Octets::copyOf);
-                                Attributes complete = attributes.toBuilder()
-                                        .put(AttributeType.VALUE, bytesOfValue)
-                                        .build();
-                                return factory.receive(
-                                        call, session, complete, new KeyImport(Attributes.NONE, Optional.empty()));
-                            }
-                        }));
+                        .flatMap(this::asData)
+                        .map(value -> attributes.toBuilder()
+                                .put(AttributeType.VALUE, value)
+                                .build()))
+                .flatMap(complete ->
+                        factory.receive(call, session, complete, new CheckedKey(Attributes.NONE, Optional.empty())));
+    }
+
+    /** Closes {@code derived}. */
+    private Outcome<Octets> asData(KeyMaterial derived) {
+        try (derived) {
+            return custodian
+                    .read(KeyType.GENERIC_SECRET, derived, AttributeType.VALUE)
+                    .map(value -> {
+                        try (value) {
+                            return value.withBytes(Octets::copyOf);
+                        }
+                    });
+        }
     }
 
     /** The CKA_VALUE_LEN of a new key, or 0 for the mechanism's full output. */
@@ -206,7 +216,7 @@ public final class KeyTransport {
                 : Outcome.done((int) bytes);
     }
 
-    private Outcome<Secret> derived(
+    private Outcome<KeyMaterial> derived(
             Call call,
             SessionHandle session,
             OperationSpec use,
@@ -216,11 +226,11 @@ public final class KeyTransport {
     }
 
     /** If this node loses one of the other keys meanwhile, requests them again, like {@link ObjectResolver#withKey}. */
-    private Outcome<Secret> derived(
+    private Outcome<KeyMaterial> derived(
             Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
         List<ObjectResolver.Resolved> present = others;
         while (true) {
-            Outcome<Secret> derived = deriveOnce(call, session, use, present, bytes);
+            Outcome<KeyMaterial> derived = deriveOnce(call, session, use, present, bytes);
             if (present.stream().allMatch(ObjectResolver.Resolved::isValid)) {
                 return derived;
             }
@@ -254,9 +264,9 @@ public final class KeyTransport {
         return keys.stream().map(key -> key.object().attributes()).toList();
     }
 
-    private Outcome<Secret> deriveOnce(
+    private Outcome<KeyMaterial> deriveOnce(
             Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
-        List<Secret> values = others.stream()
+        List<KeyMaterial> values = others.stream()
                 .map(other -> other.object().material().orElseThrow())
                 .toList();
         try {
@@ -265,9 +275,9 @@ public final class KeyTransport {
                     session,
                     Operation.DERIVE,
                     use,
-                    key -> crypto.derive(key, use.mechanism(), use.parameters(), values, bytes));
+                    key -> key.derive(use.mechanism(), use.parameters(), values, bytes));
         } finally {
-            values.forEach(Secret::close);
+            values.forEach(KeyMaterial::close);
         }
     }
 

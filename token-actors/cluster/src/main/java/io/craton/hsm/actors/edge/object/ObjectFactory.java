@@ -13,7 +13,6 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -25,10 +24,11 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
-import io.craton.hsm.crypto.key.KeyImport;
+import io.craton.hsm.crypto.custody.CheckedKey;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -41,6 +41,7 @@ public final class ObjectFactory {
     private final SessionService sessions;
     private final ObjectResolver access;
     private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final CryptoDispatcher dispatcher;
     private final ObjectPlacement placement;
 
@@ -49,12 +50,14 @@ public final class ObjectFactory {
             SessionService sessions,
             ObjectResolver access,
             CryptoModule crypto,
+            KeyCustodian custodian,
             CryptoDispatcher dispatcher,
             ObjectPlacement placement) {
         this.registry = registry;
         this.sessions = sessions;
         this.access = access;
         this.crypto = crypto;
+        this.custodian = custodian;
         this.dispatcher = dispatcher;
         this.placement = placement;
     }
@@ -122,24 +125,20 @@ public final class ObjectFactory {
     }
 
     private Outcome<Draft> imported(Call call, Attributes attributes, Template template) {
-        ObjectClass objectClass = attributes.objectClass().orElseThrow();
-        if (!objectClass.isKey()) {
+        if (!attributes.objectClass().orElseThrow().isKey()) {
             return Outcome.done(new Draft(attributes, Optional.empty()));
         }
-        KeyType type = attributes.keyType().orElseThrow();
-        Outcome<KeyImport> key = dispatcher.onCallerThread(
-                call,
-                paceOfImport(attributes),
-                () -> crypto.importKey(objectClass, type, attributes, template.keyMaterial()));
+        Outcome<CheckedKey> key = dispatcher.onCallerThread(
+                call, paceOfImport(attributes), () -> custodian.importKey(attributes, template.keyMaterial()));
         return key.flatMap(it -> draft(attributes, it));
     }
 
     /** A refusal closes the material. */
-    private static Outcome<Draft> draft(Attributes attributes, KeyImport key) {
+    private static Outcome<Draft> draft(Attributes attributes, CheckedKey key) {
         Outcome<Draft> draft = ObjectRules.withCheckedFacts(attributes, key.facts())
                 .map(complete -> new Draft(complete, key.material()));
         if (!draft.isDone()) {
-            key.material().ifPresent(Secret::close);
+            key.close();
         }
         return draft;
     }
@@ -150,17 +149,9 @@ public final class ObjectFactory {
                 : Pace.QUICK;
     }
 
-    /**
-     * Stores an unwrapped or derived key: the raw bytes of a secret key, or a private key in PKCS#8. Closes {@code
-     * value}.
-     */
-    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, Secret value) {
-        ObjectClass objectClass = attributes.objectClass().orElseThrow();
-        KeyType type = attributes.keyType().orElseThrow();
+    /** Validates and stores an unwrapped or derived key. Closes {@code value}. */
+    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, KeyMaterial value) {
         Pace pace = paceOfImport(attributes);
-        Supplier<Outcome<KeyImport>> imported = () -> objectClass == ObjectClass.SECRET_KEY
-                ? crypto.importKey(objectClass, type, attributes, Map.of(AttributeType.VALUE, value))
-                : crypto.importPkcs8(type, value);
         try (value) {
             return once(
                     call,
@@ -168,25 +159,21 @@ public final class ObjectFactory {
                     pace,
                     attributes,
                     () -> dispatcher
-                            .onCallerThread(call, pace, imported)
+                            .onCallerThread(call, pace, () -> custodian.accept(attributes, value))
                             .flatMap(key -> receive(call, session, attributes, key)));
         }
     }
 
     /** Stores several derived secret keys atomically. Closes {@code values}. */
     Outcome<List<ObjectHandle>> receive(
-            Call call, SessionHandle session, List<Attributes> attributes, List<Secret> values) {
+            Call call, SessionHandle session, List<Attributes> attributes, List<KeyMaterial> values) {
         List<Draft> drafts = new ArrayList<>();
         try {
             for (int i = 0; i < values.size(); i++) {
                 Attributes wanted = attributes.get(i);
-                Secret value = values.get(i);
+                KeyMaterial value = values.get(i);
                 Outcome<Draft> draft = checked(call, session, wanted)
-                        .flatMap(_ -> crypto.importKey(
-                                ObjectClass.SECRET_KEY,
-                                wanted.keyType().orElseThrow(),
-                                wanted,
-                                Map.of(AttributeType.VALUE, value)))
+                        .flatMap(_ -> custodian.accept(wanted, value))
                         .flatMap(key ->
                                 withCheckValue(new Draft(ObjectRules.withFacts(wanted, key.facts()), key.material())));
                 switch (draft) {
@@ -199,15 +186,15 @@ public final class ObjectFactory {
             return placement.place(call, session, drafts);
         } finally {
             drafts.forEach(Draft::close);
-            values.forEach(Secret::close);
+            values.forEach(KeyMaterial::close);
         }
     }
 
-    /** Stores an object that has already been imported. Closes the material of {@code key}. */
-    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, KeyImport key) {
+    /** Stores an object that has already been imported. Closes {@code key}. */
+    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, CheckedKey key) {
         Outcome<Attributes> checked = checked(call, session, attributes);
         if (!checked.isDone()) {
-            key.material().ifPresent(Secret::close);
+            key.close();
         }
         return checked.flatMap(_ -> draft(attributes, key))
                 .flatMap(this::withCheckValue)
@@ -221,7 +208,7 @@ public final class ObjectFactory {
             return Outcome.done(draft);
         }
         Outcome<Octets> computed = draft.material()
-                .map(value -> crypto.checkValue(attributes.keyType().orElseThrow(), value))
+                .map(value -> custodian.checkValue(attributes.keyType().orElseThrow(), value))
                 .orElseGet(() -> crypto.checkValue(
                         attributes.bytes(AttributeType.VALUE).orElseThrow().toByteArray()));
         if (computed.equals(Outcome.refused(Fault.MECHANISM_INVALID)) && !attributes.has(AttributeType.CHECK_VALUE)) {
@@ -259,14 +246,14 @@ public final class ObjectFactory {
 
     /** Marks a new key as created in approved mode, if it was. */
     Attributes marked(Attributes key, Mechanism mechanism, Operation operation) {
-        return crypto.serves(mechanism, operation) ? marked(key) : key;
+        return custodian.serves(mechanism, operation) ? marked(key) : key;
     }
 
     /**
      * Marks a key as created or imported in approved mode, which {@code ApprovedKeyFilter} requires.
      */
     private Attributes marked(Attributes key) {
-        if (!crypto.isInApprovedMode()
+        if (!custodian.isInApprovedMode()
                 || key.objectClass().filter(ObjectClass::isKey).isEmpty()) {
             return key;
         }
@@ -288,7 +275,7 @@ public final class ObjectFactory {
                         .onCallerThread(
                                 call,
                                 mechanism.pace(Operation.GENERATE),
-                                () -> crypto.generateSecretKey(
+                                () -> custodian.generateSecretKey(
                                         attributes.keyType().orElseThrow(),
                                         attributes
                                                 .number(AttributeType.VALUE_LEN)
@@ -318,7 +305,7 @@ public final class ObjectFactory {
                                 .onCallerThread(
                                         call,
                                         pace,
-                                        () -> crypto.derive(
+                                        () -> custodian.deriveFromPassword(
                                                 password,
                                                 parameters,
                                                 attributes

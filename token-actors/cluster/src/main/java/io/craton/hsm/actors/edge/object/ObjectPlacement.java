@@ -15,7 +15,6 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Result;
@@ -23,6 +22,7 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class ObjectPlacement {
     }
 
     /** A new object before it is sealed. Its creator closes the material. */
-    record Draft(Attributes attributes, Optional<Secret> material) implements AutoCloseable {
+    record Draft(Attributes attributes, Optional<KeyMaterial> material) implements AutoCloseable {
         boolean isOnToken() {
             return attributes.flag(AttributeType.TOKEN);
         }
@@ -61,7 +61,7 @@ public final class ObjectPlacement {
 
         @Override
         public void close() {
-            material.ifPresent(Secret::close);
+            material.ifPresent(KeyMaterial::close);
         }
     }
 
@@ -127,6 +127,6 @@ public final class ObjectPlacement {
                 uid,
                 draft.isPrivate(),
                 attributes,
-                draft.material().map(material -> sealer.seal(material, SealContext.of(slot, uid, true))));
+                draft.material().map(material -> material.seal(sealer, SealContext.of(slot, uid, true))));
     }
 }

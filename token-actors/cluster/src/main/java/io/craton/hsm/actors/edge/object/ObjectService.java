@@ -33,7 +33,8 @@ import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
-import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,20 +55,20 @@ public final class ObjectService {
     private final SessionRegistry registry;
     private final SessionService sessions;
     private final ObjectResolver access;
-    private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final UsageBudget limits;
 
     public ObjectService(
             SessionRegistry registry,
             SessionService sessions,
             ObjectResolver access,
-            CryptoModule crypto,
+            KeyCustodian custodian,
             UsageBudget limits) {
         this.limits = limits;
         this.registry = registry;
         this.sessions = sessions;
         this.access = access;
-        this.crypto = crypto;
+        this.custodian = custodian;
     }
 
     public Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
@@ -159,12 +160,12 @@ public final class ObjectService {
     /** Only ATTRIBUTE_TYPE_INVALID means that the key lacks the attribute. Other faults are passed on. */
     private Outcome<AttributeAnswer> material(EdgeObject object, AttributeType type) {
         KeyType keyType = object.attributes().keyType().orElseThrow();
-        Optional<Secret> material = object.material();
+        Optional<KeyMaterial> material = object.material();
         if (material.isEmpty()) {
             return Outcome.done(new AttributeAnswer.Absent());
         }
-        try (Secret whole = material.get()) {
-            return switch (crypto.exportAttribute(keyType, whole, type)) {
+        try (KeyMaterial whole = material.get()) {
+            return switch (custodian.read(keyType, whole, type)) {
                 case Outcome.Done<Secret>(Secret part) -> Outcome.done(new AttributeAnswer.Material(part));
                 case Outcome.Refused<Secret>(Fault fault) ->
                     fault == Fault.ATTRIBUTE_TYPE_INVALID

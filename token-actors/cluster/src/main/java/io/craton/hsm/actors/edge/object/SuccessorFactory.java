@@ -16,6 +16,7 @@ import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.rotation.Successor;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class SuccessorFactory {
     private final ObjectFactory factory;
     private final ObjectPlacement placement;
     private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final CryptoDispatcher dispatcher;
     private final Sealer transit;
 
@@ -38,11 +40,13 @@ public final class SuccessorFactory {
             ObjectFactory factory,
             ObjectPlacement placement,
             CryptoModule crypto,
+            KeyCustodian custodian,
             CryptoDispatcher dispatcher,
             Sealer transit) {
         this.factory = factory;
         this.placement = placement;
         this.crypto = crypto;
+        this.custodian = custodian;
         this.dispatcher = dispatcher;
         this.transit = transit;
     }
@@ -64,16 +68,13 @@ public final class SuccessorFactory {
     private Outcome<List<NewObject>> pair(SlotId slot, Successor plan) {
         Mechanism mechanism = plan.mechanism();
         return ObjectRules.generatedKeyPair(mechanism, Template.of(plan.publicKey()), Template.of(plan.key()))
-                .flatMap(pair -> crypto.generateKeyPair(mechanism, KeyPairFactory.parameters(pair.wanted()))
+                .flatMap(pair -> custodian
+                        .generateKeyPair(mechanism, pair.wanted())
                         .map(made -> {
                             UnaryOperator<Attributes> complete = key -> ObjectRules.withFacts(
-                                    factory.marked(key, mechanism, Operation.GENERATE_KEY_PAIR), made.publicFacts());
+                                    factory.marked(key, mechanism, Operation.GENERATE_KEY_PAIR), made.facts());
                             return List.of(
-                                    sealed(
-                                            slot,
-                                            new Draft(
-                                                    complete.apply(pair.privateKey()),
-                                                    Optional.of(made.privateMaterial()))),
+                                    sealed(slot, new Draft(complete.apply(pair.privateKey()), made.material())),
                                     sealed(slot, new Draft(complete.apply(pair.publicKey()), Optional.empty())));
                         }));
     }
@@ -81,7 +82,8 @@ public final class SuccessorFactory {
     private Outcome<List<NewObject>> secret(SlotId slot, Successor plan) {
         return ObjectRules.generatedSecretKey(plan.mechanism(), Template.of(plan.key()))
                 .map(key -> factory.marked(key, plan.mechanism(), Operation.GENERATE))
-                .flatMap(key -> crypto.generateSecretKey(
+                .flatMap(key -> custodian
+                        .generateSecretKey(
                                 key.keyType().orElseThrow(),
                                 key.number(AttributeType.VALUE_LEN)
                                         .orElseThrow()

@@ -8,15 +8,15 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.TlsKeys;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.crypto.CryptoModule;
-import java.util.ArrayList;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import java.util.Arrays;
 import java.util.List;
 
@@ -32,15 +32,19 @@ public final class TlsKeyDerivation {
     private final DataPlane data;
     private final ObjectFactory factory;
     private final KeyTransport transport;
-    private final CryptoModule crypto;
+    private final KeyCustodian custodian;
 
     public TlsKeyDerivation(
-            ObjectResolver access, DataPlane data, ObjectFactory factory, KeyTransport transport, CryptoModule crypto) {
+            ObjectResolver access,
+            DataPlane data,
+            ObjectFactory factory,
+            KeyTransport transport,
+            KeyCustodian custodian) {
         this.access = access;
         this.data = data;
         this.factory = factory;
         this.transport = transport;
-        this.crypto = crypto;
+        this.custodian = custodian;
     }
 
     public Outcome<TlsKeys> derive(Call call, SessionHandle session, OperationSpec use, Template template) {
@@ -58,16 +62,22 @@ public final class TlsKeyDerivation {
         return access.openKey(call, session, use.key())
                 .flatMap(premaster -> transport
                         .derive(call, session, use, template)
-                        .map(master -> new TlsKeys(List.of(master), version(premaster))));
+                        .flatMap(master -> version(premaster).map(version -> new TlsKeys(List.of(master), version))));
     }
 
     /** Any key of 48 bytes can be passed as a premaster secret, so one that cannot be read always has TLS 1.2. */
-    private byte[] version(ObjectResolver.Resolved premaster) {
+    private Outcome<byte[]> version(ObjectResolver.Resolved premaster) {
         if (!premaster.object().isReadable() || !access.mayUseValue(premaster.object())) {
-            return new byte[] {3, 3};
+            return Outcome.done(new byte[] {3, 3});
         }
-        try (Secret value = premaster.object().material().orElseThrow()) {
-            return value.withBytes(bytes -> Arrays.copyOf(bytes, VERSION_BYTES));
+        try (KeyMaterial material = premaster.object().material().orElseThrow()) {
+            return custodian
+                    .read(KeyType.GENERIC_SECRET, material, AttributeType.VALUE)
+                    .map(value -> {
+                        try (value) {
+                            return value.withBytes(bytes -> Arrays.copyOf(bytes, VERSION_BYTES));
+                        }
+                    });
         }
     }
 
@@ -88,27 +98,14 @@ public final class TlsKeyDerivation {
                                 session,
                                 Operation.DERIVE,
                                 use,
-                                key -> crypto.derive(key, use.mechanism(), use.parameters(), List.of(), 0))
-                        .flatMap(block -> {
-                            try (block) {
-                                List<Secret> values = cut(block, attributes);
-                                byte[] vectors = block.withBytes(bytes ->
-                                        Arrays.copyOfRange(bytes, bytes.length - 2 * lengths.ivBytes(), bytes.length));
-                                return factory.receive(call, session, attributes, values)
-                                        .map(keys -> new TlsKeys(keys, vectors));
-                            }
-                        }));
+                                key -> key.deriveKeyBlock(use.mechanism(), lengths, keyBytes(attributes)))
+                        .flatMap(block -> factory.receive(call, session, attributes, block.keys())
+                                .map(keys -> new TlsKeys(keys, block.vectors()))));
     }
 
-    private List<Secret> cut(Secret block, List<Attributes> keys) {
-        List<Secret> values = new ArrayList<>();
-        int from = 0;
-        for (Attributes key : keys) {
-            int start = from;
-            int end = start + key.number(AttributeType.VALUE_LEN).orElseThrow().intValue();
-            values.add(crypto.secrets().take(block.withBytes(bytes -> Arrays.copyOfRange(bytes, start, end))));
-            from = end;
-        }
-        return values;
+    private static List<Integer> keyBytes(List<Attributes> keys) {
+        return keys.stream()
+                .map(key -> key.number(AttributeType.VALUE_LEN).orElseThrow().intValue())
+                .toList();
     }
 }

@@ -19,8 +19,9 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.OpenKey;
 import io.craton.hsm.crypto.engine.PartialOperation;
-import io.craton.hsm.crypto.engine.UsableKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,6 +42,7 @@ public final class DataPlane {
     private final SessionRegistry registry;
     private final ObjectResolver access;
     private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final CryptoDispatcher dispatcher;
     private final OperationMeter meter;
     private final KeyLoans loans;
@@ -51,6 +53,7 @@ public final class DataPlane {
             SessionRegistry registry,
             ObjectResolver access,
             CryptoModule crypto,
+            KeyCustodian custodian,
             CryptoDispatcher dispatcher,
             OperationMeter meter,
             KeyLoans loans,
@@ -59,6 +62,7 @@ public final class DataPlane {
         this.registry = registry;
         this.access = access;
         this.crypto = crypto;
+        this.custodian = custodian;
         this.dispatcher = dispatcher;
         this.meter = meter;
         this.loans = loans;
@@ -68,7 +72,7 @@ public final class DataPlane {
 
     /** Work with a key and the caller's parameters, or with the index that this node has taken for a stateful key. */
     public interface Computation<T> {
-        Outcome<T> apply(UsableKey key, MechanismParameters parameters);
+        Outcome<T> apply(OpenKey key, MechanismParameters parameters);
     }
 
     /**
@@ -80,7 +84,7 @@ public final class DataPlane {
             SessionHandle session,
             Operation operation,
             OperationSpec use,
-            Function<UsableKey, Outcome<T>> work) {
+            Function<OpenKey, Outcome<T>> work) {
         UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
         return metered(
                 operation,
@@ -114,7 +118,7 @@ public final class DataPlane {
                 use,
                 () -> withGrant(call, session, operation, use, resolved -> {
                     EdgeObject object = resolved.object();
-                    Function<UsableKey, Outcome<T>> inPlace =
+                    Function<OpenKey, Outcome<T>> inPlace =
                             counted(call, charge, object, pace(operation, use), use, work);
                     return object.needsPinPerUse()
                             ? loans.once(call, session, operation, use, object, input, inPlace)
@@ -123,7 +127,7 @@ public final class DataPlane {
     }
 
     /** Counts the use against the key's limits when nothing else can refuse it, and then computes with a permit. */
-    private <T> Function<UsableKey, Outcome<T>> counted(
+    private <T> Function<OpenKey, Outcome<T>> counted(
             Call call,
             UsageBudget.Charge charge,
             EdgeObject object,
@@ -137,8 +141,8 @@ public final class DataPlane {
                                 parameters -> dispatcher.onCallerThread(call, pace, () -> work.apply(key, parameters)));
     }
 
-    private Outcome<UsableKey> key(EdgeObject object) {
-        return object.needsPinPerUse() ? Outcome.refused(Fault.USER_NOT_LOGGED_IN) : object.key(crypto);
+    private Outcome<OpenKey> key(EdgeObject object) {
+        return object.needsPinPerUse() ? Outcome.refused(Fault.USER_NOT_LOGGED_IN) : object.key(custodian);
     }
 
     private <T> Outcome<T> metered(Operation operation, OperationSpec use, Supplier<Outcome<T>> work) {
@@ -165,7 +169,7 @@ public final class DataPlane {
     }
 
     private Outcome<Outcome.Unit> allowed(ObjectResolver.Resolved resolved, Operation operation, OperationSpec use) {
-        if (use.mechanism().does(operation) && !crypto.serves(use.mechanism(), operation)) {
+        if (use.mechanism().does(operation) && !custodian.serves(use.mechanism(), operation)) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }
         return ObjectRules.usable(resolved.object().attributes(), operation, use.mechanism())
@@ -247,13 +251,13 @@ public final class DataPlane {
         if (!use.mechanism().isMultiPart()) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }
-        Function<UsableKey, Outcome<PartialOperation>> begin = counted(
+        Function<OpenKey, Outcome<PartialOperation>> begin = counted(
                 call,
                 charge,
                 object,
                 Pace.QUICK,
                 use,
-                (key, parameters) -> crypto.begin(operation, use.mechanism(), parameters, key));
+                (key, parameters) -> key.begin(operation, use.mechanism(), parameters));
         return object.needsPinPerUse()
                 ? loans.begin(call, session, operation, use, object, begin)
                 : key(object).flatMap(begin);
@@ -326,9 +330,8 @@ public final class DataPlane {
                     if (!session.replaceOperation(number, begun, next)) {
                         return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
                     }
-                    return dispatcher
-                            .onCallerThread(call, Pace.QUICK, () -> ((KeyDigest) next.parts()).update(object))
-                            .map(_ -> Outcome.Unit.UNIT);
+                    return dispatcher.onCallerThread(
+                            call, Pace.QUICK, () -> ((KeyDigest) next.parts()).update(custodian, object));
                 });
     }
 

@@ -16,6 +16,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.SharedBlock;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,11 +55,13 @@ public final class EncryptionBudget {
     }
 
     private final TokenClient tokens;
+    private final KeyCustodian custodian;
     private final Allowances allowances = new Allowances();
     private final Map<SlotId, SharedAllowance> shared = new ConcurrentHashMap<>();
 
-    public EncryptionBudget(TokenClient tokens) {
+    public EncryptionBudget(TokenClient tokens, KeyCustodian custodian) {
         this.tokens = tokens;
+        this.custodian = custodian;
     }
 
     /**
@@ -69,10 +72,11 @@ public final class EncryptionBudget {
                 || key.attributes().keyType().filter(KeyType.AES::equals).isEmpty()) {
             return Outcome.OK;
         }
-        if (mayShare(key) && takeShared(new CountedKey(slot, key.fingerprint()))) {
+        if (mayShare(key) && takeShared(new CountedKey(slot, key.fingerprint(custodian)))) {
             return Outcome.OK;
         }
-        EncryptionAllowance allowance = key.allowance(fingerprint -> allowance(new CountedKey(slot, fingerprint)));
+        EncryptionAllowance allowance =
+                key.allowance(custodian, fingerprint -> allowance(new CountedKey(slot, fingerprint)));
         return allowance.take() ? Outcome.OK : await(call, allowance);
     }
 

@@ -4,7 +4,8 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.engine.PartialOperation;
 
 /**
@@ -25,10 +26,13 @@ final class KeyDigest implements PartialOperation {
     }
 
     /** Adds the value of a secret key. Refused: KEY_SIZE_RANGE. */
-    synchronized Outcome<byte[]> update(EdgeObject key) {
+    synchronized Outcome<Outcome.Unit> update(KeyCustodian custodian, EdgeObject key) {
         hasUnreadableKey |= !key.isReadable();
-        try (Secret value = key.material().orElseThrow()) {
-            return value.withBytes(bytes -> update(bytes, 0, bytes.length));
+        try (KeyMaterial value = key.material().orElseThrow()) {
+            return custodian.digestKey(digest, value).flatMap(bytes -> {
+                inputBytes += bytes;
+                return isTooLong() ? Outcome.refused(Fault.KEY_SIZE_RANGE) : Outcome.OK;
+            });
         }
     }
 

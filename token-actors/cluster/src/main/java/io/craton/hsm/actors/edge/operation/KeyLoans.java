@@ -18,8 +18,9 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.OpenKey;
 import io.craton.hsm.crypto.engine.PartialOperation;
-import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.function.Function;
 
@@ -34,14 +35,21 @@ public final class KeyLoans {
     private final SessionService sessions;
     private final ObjectResolver access;
     private final CryptoModule crypto;
+    private final KeyCustodian custodian;
     private final Sealer transit;
 
     public KeyLoans(
-            TokenClient tokens, SessionService sessions, ObjectResolver access, CryptoModule crypto, Sealer transit) {
+            TokenClient tokens,
+            SessionService sessions,
+            ObjectResolver access,
+            CryptoModule crypto,
+            KeyCustodian custodian,
+            Sealer transit) {
         this.tokens = tokens;
         this.sessions = sessions;
         this.access = access;
         this.crypto = crypto;
+        this.custodian = custodian;
         this.transit = transit;
     }
 
@@ -79,10 +87,10 @@ public final class KeyLoans {
             OperationSpec use,
             EdgeObject known,
             Input input,
-            Function<UsableKey, Outcome<T>> work) {
+            Function<OpenKey, Outcome<T>> work) {
         return borrow(call, session, use, known).flatMap(loan -> {
             try (loan) {
-                return loan.object().key(crypto).flatMap(key -> {
+                return loan.object().key(custodian).flatMap(key -> {
                     Outcome<T> result = work.apply(key);
                     return UseDigest.of(crypto, operation, use, input)
                             .flatMap(digest -> spend(call, session, use, digest))
@@ -99,12 +107,12 @@ public final class KeyLoans {
             Operation operation,
             OperationSpec use,
             EdgeObject known,
-            Function<UsableKey, Outcome<PartialOperation>> work) {
+            Function<OpenKey, Outcome<PartialOperation>> work) {
         return borrow(call, session, use, known).flatMap(loan -> {
             Outcome<PartialOperation> begun = UseDigest.begin(crypto, operation, use)
                     .flatMap(digest -> {
                         Outcome<PartialOperation> parts =
-                                loan.object().key(crypto).flatMap(work);
+                                loan.object().key(custodian).flatMap(work);
                         if (!parts.isDone()) {
                             digest.close();
                         }

@@ -19,7 +19,7 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.crypto.engine.UsableKey;
+import io.craton.hsm.crypto.custody.OpenKey;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +98,7 @@ public final class UsageBudget {
         }
 
         /** The parameters of one computation. A stateful signature gets a new index each time. Call without a permit. */
-        Outcome<MechanismParameters> parameters(OperationSpec use, UsableKey key) {
+        Outcome<MechanismParameters> parameters(OperationSpec use, OpenKey key) {
             return operation == Operation.SIGN && key.type().isStateful()
                     ? takeIndex(call, slot, handle).map(MechanismParameters.Leaf::new)
                     : Outcome.done(use.parameters());

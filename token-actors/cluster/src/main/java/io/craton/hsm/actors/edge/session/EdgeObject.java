@@ -10,17 +10,16 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.KeyLimits;
-import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.object.rules.Reading;
-import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.crypto.CryptoModule;
-import io.craton.hsm.crypto.engine.UsableKey;
-import io.craton.hsm.crypto.seal.KeyFingerprint;
+import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
+import io.craton.hsm.crypto.custody.OpenKey;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class EdgeObject implements AutoCloseable {
     private final Octets uid;
     private final Attributes attributes;
-    private volatile Optional<Octets> sealedMaterial;
+    private volatile Optional<SealedMaterial> sealedMaterial;
     private final Sealer sealer;
     private final byte[] context;
     private final boolean needsPinPerUse;
@@ -43,13 +42,14 @@ public final class EdgeObject implements AutoCloseable {
     private final boolean isAlwaysActive;
     private final KeyLimits limits;
     private final Footprint footprint;
-    private @Nullable Outcome<UsableKey> loaded;
+    private @Nullable Outcome<OpenKey> loaded;
     private volatile @Nullable EncryptionAllowance allowance;
     private volatile @Nullable Octets fingerprint;
     private volatile @Nullable ObjectName name;
     private volatile boolean live = true;
 
-    public EdgeObject(SlotId slot, Octets uid, Attributes attributes, Optional<Octets> sealedMaterial, Sealer sealer) {
+    public EdgeObject(
+            SlotId slot, Octets uid, Attributes attributes, Optional<SealedMaterial> sealedMaterial, Sealer sealer) {
         this.uid = uid;
         this.attributes = attributes;
         this.sealedMaterial = sealedMaterial;
@@ -131,16 +131,16 @@ public final class EdgeObject implements AutoCloseable {
     }
 
     /** A copy of the key material, which the caller closes. Empty if the object has none. */
-    public Optional<Secret> material() {
-        return sealedMaterial.map(blob -> sealer.openSecret(blob, context)
+    public Optional<KeyMaterial> material() {
+        return sealedMaterial.map(blob -> KeyMaterial.unseal(blob, sealer, context)
                 .orElseThrow(() -> new IllegalStateException("key material fails authentication")));
     }
 
     /** Reseals the key material under the active cluster key if a former key sealed it. The object stays usable. */
     void sealAgain() {
-        Optional<Octets> former = sealedMaterial.filter(sealer::isFormer);
+        Optional<SealedMaterial> former = sealedMaterial.filter(blob -> KeyMaterial.needsResealing(blob, sealer));
         if (former.isPresent()) {
-            sealedMaterial = Optional.of(sealer.sealAgain(former.get(), context)
+            sealedMaterial = Optional.of(KeyMaterial.reseal(former.get(), sealer, sealer, context)
                     .orElseThrow(() -> new IllegalStateException("key material fails authentication")));
         }
     }
@@ -150,10 +150,10 @@ public final class EdgeObject implements AutoCloseable {
      *
      * @param byFingerprint looks up the allowance on first use
      */
-    public EncryptionAllowance allowance(Function<Octets, EncryptionAllowance> byFingerprint) {
+    public EncryptionAllowance allowance(KeyCustodian custodian, Function<Octets, EncryptionAllowance> byFingerprint) {
         EncryptionAllowance known = allowance;
         if (known == null) {
-            known = byFingerprint.apply(fingerprint());
+            known = byFingerprint.apply(fingerprint(custodian));
             allowance = known;
         }
         return known;
@@ -164,39 +164,38 @@ public final class EdgeObject implements AutoCloseable {
     }
 
     /** The fingerprint of a secret key's value. */
-    public Octets fingerprint() {
+    public Octets fingerprint(KeyCustodian custodian) {
         Octets known = fingerprint;
         if (known == null) {
-            try (Secret value = material().orElseThrow()) {
-                known = KeyFingerprint.of(value);
+            try (KeyMaterial value = material().orElseThrow()) {
+                known = custodian.fingerprint(value);
             }
             fingerprint = known;
         }
         return known;
     }
 
-    /** The parsed key, loaded on first use. */
-    public synchronized Outcome<UsableKey> key(CryptoModule crypto) {
+    /** The key, opened on first use. */
+    public synchronized Outcome<OpenKey> key(KeyCustodian custodian) {
         if (loaded == null) {
-            loaded = load(crypto);
-            if (!live && loaded instanceof Outcome.Done<UsableKey>(UsableKey key)) {
+            loaded = load(custodian);
+            if (!live && loaded instanceof Outcome.Done<OpenKey>(OpenKey key)) {
                 key.close();
             }
         }
         return loaded;
     }
 
-    private Outcome<UsableKey> load(CryptoModule crypto) {
-        Optional<ObjectClass> objectClass = attributes.objectClass().filter(ObjectClass::isKey);
-        Optional<KeyType> keyType = attributes.keyType();
-        if (objectClass.isEmpty() || keyType.isEmpty()) {
+    private Outcome<OpenKey> load(KeyCustodian custodian) {
+        if (attributes.objectClass().filter(ObjectClass::isKey).isEmpty()
+                || attributes.keyType().isEmpty()) {
             return Outcome.refused(Fault.KEY_HANDLE_INVALID);
         }
-        Optional<Secret> material = material();
+        Optional<KeyMaterial> material = material();
         try {
-            return crypto.load(objectClass.get(), keyType.get(), attributes, material);
+            return custodian.open(attributes, material);
         } finally {
-            material.ifPresent(Secret::close);
+            material.ifPresent(KeyMaterial::close);
         }
     }
 
@@ -205,7 +204,7 @@ public final class EdgeObject implements AutoCloseable {
     public void close() {
         live = false;
         synchronized (this) {
-            if (loaded instanceof Outcome.Done<UsableKey>(UsableKey key)) {
+            if (loaded instanceof Outcome.Done<OpenKey>(OpenKey key)) {
                 key.close();
             }
         }

@@ -1,0 +1,137 @@
+package io.craton.hsm.crypto.custody;
+
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.engine.PartialOperation;
+import io.craton.hsm.crypto.engine.UsableKey;
+import io.craton.hsm.crypto.memory.SecretMemoryException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** A key that is loaded into a backend of the module. It adds no lock, copy or allocation to a signature. */
+final class SoftwareKey implements OpenKey {
+    private final CryptoModule module;
+    private final UsableKey key;
+
+    SoftwareKey(CryptoModule module, UsableKey key) {
+        this.module = module;
+        this.key = key;
+    }
+
+    @Override
+    public KeyType type() {
+        return key.type();
+    }
+
+    @Override
+    public Outcome<byte[]> sign(
+            Mechanism mechanism, MechanismParameters parameters, byte[] data, int offset, int length) {
+        return module.sign(key, mechanism, parameters, data, offset, length);
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> verify(
+            Mechanism mechanism,
+            MechanismParameters parameters,
+            byte[] data,
+            int offset,
+            int length,
+            byte[] signature) {
+        return module.verify(key, mechanism, parameters, data, offset, length, signature);
+    }
+
+    @Override
+    public Outcome<byte[]> signRecoverably(
+            Mechanism mechanism, MechanismParameters parameters, byte[] data, int offset, int length) {
+        return module.signRecoverably(key, mechanism, parameters, data, offset, length);
+    }
+
+    @Override
+    public Outcome<byte[]> recover(
+            Mechanism mechanism, MechanismParameters parameters, byte[] signature, int offset, int length) {
+        return module.recover(key, mechanism, parameters, signature, offset, length);
+    }
+
+    @Override
+    public Outcome<byte[]> encrypt(
+            Mechanism mechanism, MechanismParameters parameters, byte[] data, int offset, int length) {
+        return module.encrypt(key, mechanism, parameters, data, offset, length);
+    }
+
+    @Override
+    public Outcome<byte[]> decrypt(
+            Mechanism mechanism, MechanismParameters parameters, byte[] data, int offset, int length) {
+        return module.decrypt(key, mechanism, parameters, data, offset, length);
+    }
+
+    @Override
+    public Outcome<PartialOperation> begin(Operation operation, Mechanism mechanism, MechanismParameters parameters) {
+        return module.begin(operation, mechanism, parameters, key);
+    }
+
+    @Override
+    public Outcome<byte[]> wrap(Mechanism mechanism, MechanismParameters parameters, KeyMaterial other) {
+        return module.wrap(key, mechanism, parameters, other.content());
+    }
+
+    @Override
+    public Outcome<KeyMaterial> unwrap(Mechanism mechanism, MechanismParameters parameters, byte[] wrapped) {
+        return module.unwrap(key, mechanism, parameters, wrapped).map(KeyMaterial::new);
+    }
+
+    @Override
+    public Outcome<KeyMaterial> derive(
+            Mechanism mechanism, MechanismParameters parameters, List<KeyMaterial> others, int bytes) {
+        List<Secret> values = others.stream().map(KeyMaterial::content).toList();
+        return module.derive(key, mechanism, parameters, values, bytes).map(KeyMaterial::new);
+    }
+
+    @Override
+    public Outcome<KeyBlock> deriveKeyBlock(
+            Mechanism mechanism, MechanismParameters.TlsKeys parameters, List<Integer> keyBytes) {
+        return module.derive(key, mechanism, parameters, 0).flatMap(block -> {
+            try (block) {
+                return block.withBytes(bytes -> split(bytes, keyBytes, 2 * parameters.ivBytes()));
+            }
+        });
+    }
+
+    private Outcome<KeyBlock> split(byte[] block, List<Integer> keyBytes, int vectorBytes) {
+        List<KeyMaterial> keys = new ArrayList<>();
+        int from = 0;
+        try {
+            for (int bytes : keyBytes) {
+                keys.add(new KeyMaterial(module.secrets().take(Arrays.copyOfRange(block, from, from + bytes))));
+                from += bytes;
+            }
+        } catch (SecretMemoryException e) {
+            keys.forEach(KeyMaterial::close);
+            return Outcome.refused(Fault.DEVICE_MEMORY);
+        }
+        return Outcome.done(new KeyBlock(keys, Arrays.copyOfRange(block, block.length - vectorBytes, block.length)));
+    }
+
+    @Override
+    public Outcome<Encapsulated> encapsulate(Mechanism mechanism, MechanismParameters parameters, int bytes) {
+        return module.encapsulate(key, mechanism, parameters, bytes)
+                .map(made -> new Encapsulated(new KeyMaterial(made.secret()), made.ciphertext()));
+    }
+
+    @Override
+    public Outcome<KeyMaterial> decapsulate(
+            Mechanism mechanism, MechanismParameters parameters, byte[] ciphertext, int bytes) {
+        return module.decapsulate(key, mechanism, parameters, ciphertext, bytes).map(KeyMaterial::new);
+    }
+
+    @Override
+    public void close() {
+        key.close();
+    }
+}
