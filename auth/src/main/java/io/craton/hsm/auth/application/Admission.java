@@ -4,7 +4,7 @@ import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.SlotSet;
-import java.util.Arrays;
+import java.security.MessageDigest;
 
 /**
  * An admitted peer and what it may do.
@@ -15,6 +15,6 @@ public record Admission(Peer peer, AccessPolicy policy, SlotSet issued, Resource
         implements AllowList.Verdict {
     /** Whether the sessions and tickets of {@code owner} belong to this peer. */
     public boolean continues(Peer owner) {
-        return Arrays.equals(peer.identity(), owner.identity());
+        return MessageDigest.isEqual(peer.identity(), owner.identity());
     }
 }

@@ -26,6 +26,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -170,15 +171,25 @@ class ChaosIT {
             System.out.printf("%s: seed %d, %d nodes, %d s%n", mistake, seed, NODES, TIME.toSeconds());
             Findings findings = new ChaosRun(cluster, seed, TIME, shownBy(mistake)).run();
             print(findings);
-            assertThat(findings.violations()).isEmpty();
-            replicasHoldTheSame(cluster);
+            findings.violations().forEach(violation -> System.out.printf("%s is noticed: %s%n", mistake, violation));
+            return !findings.violations().isEmpty() || replicasDiffer(cluster);
+        } catch (AssertionError e) {
+            // Nodes also fail to serve on an overloaded machine, which says nothing about the checker.
+            System.out.printf("%s: the run did not finish: %s%n", mistake, e.getMessage());
             return false;
-        } catch (AssertionError noticed) {
-            System.out.printf("%s is noticed: %s%n", mistake, noticed.getMessage());
-            return true;
         } finally {
             cluster.keepLogs(ChaosCluster.LOGS.resolve(mistake.name()));
             cluster.close();
+        }
+    }
+
+    private static boolean replicasDiffer(ChaosCluster cluster) {
+        try {
+            replicasHoldTheSame(cluster);
+            return false;
+        } catch (AssertionError | ConditionTimeoutException e) {
+            System.out.printf("the replicas differ: %s%n", e.getMessage());
+            return true;
         }
     }
 

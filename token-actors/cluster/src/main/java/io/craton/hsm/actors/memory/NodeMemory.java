@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The budgets of one node. Thread-safe. */
 public final class NodeMemory {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
+
     /** The heap that a node needs for itself, including the cached part of the Raft logs. */
     private static final long RESERVED_BYTES = 128L << 20;
 
@@ -87,6 +91,12 @@ public final class NodeMemory {
         this.consensus = consensus;
         this.heapBytes = heapBytes;
         this.storableHeapBytes = diskBytes > 0 ? Math.min(heapBytes, diskBytes / DISK_BYTES_PER_HEAP_BYTE) : heapBytes;
+        if (storableHeapBytes < heapBytes) {
+            LOG.info(
+                    "the data disk limits the budgets of tokens and sessions to those of a heap of {} MiB; a disk of {} MiB would not",
+                    storableHeapBytes >> 20,
+                    (heapBytes * DISK_BYTES_PER_HEAP_BYTE) >> 20);
+        }
         this.smallestHeapBytes = storableHeapBytes;
         this.sessions = ofNode(Budget.SESSIONS, storableHeapBytes);
         this.requests = ofNode(Budget.REQUESTS, heapBytes);
