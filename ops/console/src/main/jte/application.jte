@@ -1,4 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.access.Right
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.ApplicationLinks
 @import io.craton.hsm.ops.console.page.Format
@@ -35,9 +36,17 @@
     </div>
     <fieldset>
       <legend>Operations</legend>
-      @template.ui.check(label = "Use", name = "allow[]", value = "use", checked = true, hint = "sign, decrypt and whatever else the key allows")
+      @template.ui.check(label = "Use", name = "allow[]", value = "use", checked = true, hint = "sign, decrypt and whatever else the key allows, except export")
+      <details>
+        <summary>Limit the use to some operations</summary>
+        @for(Right right : Right.USE)
+          @template.ui.check(label = ApplicationLinks.capitalised(right.text()), name = "only[]", value = right.text())
+        @endfor
+      </details>
+      @template.ui.check(label = "Export", name = "allow[]", value = "export", hint = "read or wrap extractable keys, read data objects")
       @template.ui.check(label = "Create", name = "allow[]", value = "create", hint = "generate and import such keys")
       @template.ui.check(label = "Destroy", name = "allow[]", value = "destroy")
+      @template.ui.check(label = "Lifecycle", name = "allow[]", value = "lifecycle", hint = "rotate, change state, dates and limits")
       <div data-when="keys=all">@template.ui.check(label = "Act as security officer", name = "allow[]", value = "so", hint = "initialise the token, set its PINs")</div>
     </fieldset>
   `)

@@ -4,6 +4,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The grants and rate limits of an application. Grants add up, and nothing else is permitted. Immutable. */
@@ -93,6 +94,17 @@ public final class AccessPolicy {
             }
         }
         return false;
+    }
+
+    /** Whether a grant permits at least one of the operations on a token object. */
+    public boolean permitsOneOf(Set<Right> rights, SlotId slot, Attributes object) {
+        return rights.stream().anyMatch(right -> permits(right, slot, object));
+    }
+
+    /** Whether a grant permits the operation on every object of the slot. */
+    public boolean permitsAll(Right right, SlotId slot) {
+        return grants.stream()
+                .anyMatch(grant -> grant.keys().isEmpty() && grant.rights().contains(right) && grant.covers(slot));
     }
 
     /** Whether a grant permits the operation on any object of the slot. */

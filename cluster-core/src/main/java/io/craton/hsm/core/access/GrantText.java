@@ -2,7 +2,6 @@ package io.craton.hsm.core.access;
 
 import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,17 @@ final class GrantText {
     private static final Pattern FIELD =
             Pattern.compile("\\G\\s*+([a-z0-9-]++)=(?:\"((?:[^\"]++|\"\")*+)\"|([^\\s\"]++))(?:\\s++|$)");
 
+    /** The rights whose names would be wrong or misleading before "keys". */
+    private static final Map<String, String> VERBS = Map.of(
+            "encrypt", "encrypt with",
+            "decrypt", "decrypt with",
+            "sign", "sign with",
+            "verify", "verify with",
+            "derive", "derive from",
+            "wrap", "wrap with",
+            "unwrap", "unwrap with",
+            "lifecycle", "manage the lifecycle of");
+
     private GrantText() {}
 
     static Grant parse(String text) {
@@ -34,9 +44,7 @@ final class GrantText {
         }
         List<KeyCondition> conditions = new ArrayList<>();
         fields.forEach((name, value) -> conditions.add(KeyCondition.parse(name, value)));
-        Set<Right> rights = allow == null
-                ? Set.of(Right.USE)
-                : Arrays.stream(allow.split(",", -1)).map(Right::parse).collect(Collectors.toSet());
+        Set<Right> rights = allow == null ? Right.USE : Right.parse(allow);
         return new Grant(slots, conditions, rights);
     }
 
@@ -47,14 +55,13 @@ final class GrantText {
                 : grant.keys().stream()
                         .map(condition -> condition.name() + "=" + quoted(condition.text()))
                         .collect(Collectors.joining(" "));
-        return "slot=" + slots + " " + keys + " allow="
-                + grant.rights().stream().map(Right::text).collect(Collectors.joining(","));
+        return "slot=" + slots + " " + keys + " allow=" + String.join(",", Right.words(grant.rights()));
     }
 
     static String describe(Grant grant) {
-        List<String> verbs = grant.rights().stream()
-                .filter(right -> right != Right.SO)
-                .map(Right::text)
+        List<String> verbs = Right.words(grant.rights()).stream()
+                .filter(word -> !word.equals(Right.SO.text()))
+                .map(word -> VERBS.getOrDefault(word, word))
                 .toList();
         List<String> parts = new ArrayList<>();
         if (!verbs.isEmpty()) {

@@ -7,6 +7,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -29,15 +30,19 @@ public final class RelatedObjects {
             AccessPolicy policy, SlotId slot, Attributes object, Function<Attributes, Stream<Attributes>> search) {
         return policy.selects(slot, object)
                 || isGrantedIssuer(policy, slot, object)
-                || comesWithUsableKey(policy, slot, object, search);
+                || comesWithKey(policy, Right.USE, slot, object, search);
     }
 
-    /** Whether this is the public key or certificate of a key that may be used. See {@link #isVisible}. */
-    public static boolean comesWithUsableKey(
-            AccessPolicy policy, SlotId slot, Attributes object, Function<Attributes, Stream<Attributes>> search) {
+    /** Whether this is the public key or certificate of a key on which one of the rights is granted. */
+    public static boolean comesWithKey(
+            AccessPolicy policy,
+            Set<Right> rights,
+            SlotId slot,
+            Attributes object,
+            Function<Attributes, Stream<Attributes>> search) {
         return search(object)
                 .map(wanted -> search.apply(wanted).limit(MAX_WITH_SAME_ID).toList())
-                .filter(sameId -> hasGrantedKey(policy, Right.USE, slot, sameId))
+                .filter(sameId -> hasGrantedKey(policy, rights, slot, sameId))
                 .isPresent();
     }
 
@@ -51,19 +56,21 @@ public final class RelatedObjects {
     }
 
     /**
-     * Whether the operation is granted on a private or public key among the results of {@link #search}.
+     * Whether one of the rights is granted on a private or public key among the results of {@link #search}.
      *
      * @param sameId the results that the session can see
      */
-    public static boolean hasGrantedKey(AccessPolicy policy, Right right, SlotId slot, List<Attributes> sameId) {
+    public static boolean hasGrantedKey(AccessPolicy policy, Set<Right> rights, SlotId slot, List<Attributes> sameId) {
         return sameId.stream()
                 .anyMatch(key -> (is(key, ObjectClass.PRIVATE_KEY) || is(key, ObjectClass.PUBLIC_KEY))
-                        && policy.permits(right, slot, key));
+                        && policy.permitsOneOf(rights, slot, key));
     }
 
     /** Whether this is a certificate without an ID, as those of CAs are, in a slot where some key may be used. */
     public static boolean isGrantedIssuer(AccessPolicy policy, SlotId slot, Attributes object) {
-        return is(object, ObjectClass.CERTIFICATE) && id(object).isEmpty() && policy.permitsAny(Right.USE, slot);
+        return is(object, ObjectClass.CERTIFICATE)
+                && id(object).isEmpty()
+                && Right.USE.stream().anyMatch(right -> policy.permitsAny(right, slot));
     }
 
     private static Optional<Octets> id(Attributes object) {

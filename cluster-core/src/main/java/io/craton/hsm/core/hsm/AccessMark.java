@@ -8,26 +8,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The policy that applies to a call, and the reason if that policy refused it. Calls of operators and of the node
- * itself have no application and are unrestricted. Only the thread that executes the call may use it.
+ * The principal of a call, and the reason if its policy refused the call. Only the thread that executes the call may use
+ * it.
  */
 public final class AccessMark {
-    private @Nullable String application;
-    private AccessPolicy policy = AccessPolicy.UNRESTRICTED;
+    private final Principal principal;
     private @Nullable Denial denial;
 
-    /** @param name the registered application, whose rate limits and counters the call uses */
-    public void restrict(String name, AccessPolicy current) {
-        application = name;
-        policy = current;
+    AccessMark(Principal principal) {
+        this.principal = principal;
     }
 
-    public @Nullable String application() {
-        return application;
+    Principal principal() {
+        return principal;
     }
 
     public AccessPolicy policy() {
-        return policy;
+        return principal.policy();
     }
 
     /** Records the reason, and returns the refusal. The call must end with a refusal, and must change nothing. */

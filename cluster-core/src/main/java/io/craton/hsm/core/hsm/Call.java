@@ -6,8 +6,9 @@ import io.craton.hsm.core.id.RequestId;
 import java.util.Optional;
 
 /**
- * The context of a request: its caller, number and deadline.
+ * The context of a request: its principal, number and deadline.
  *
+ * @param application the process or operator session that owns the sessions and request numbers
  * @param oldestUnanswered the application's lowest unanswered request number; results below it may be discarded
  * @param deadlineNanos in terms of {@link System#nanoTime}
  * @param moves increases whenever the application switches nodes; after a move it must see what it did before
@@ -17,7 +18,7 @@ import java.util.Optional;
  * @param rules set if a key rule rejected the call
  * @param receipts whether a change may be answered with a receipt, and that receipt
  * @param names the names of the caller and of the objects that the call used
- * @param access the policy of the calling application, and the reason if it refused the call
+ * @param access the principal, and the reason if its policy refused the call
  */
 public record Call(
         ApplicationId application,
@@ -40,6 +41,7 @@ public record Call(
 
     /** A call that no rule has rejected yet, and that does not accept a receipt yet. */
     public Call(
+            Principal principal,
             ApplicationId application,
             long sequence,
             long oldestUnanswered,
@@ -57,13 +59,36 @@ public record Call(
                 retry,
                 new RuleMark(),
                 new ReceiptMark(),
-                new CallNames(),
-                new AccessMark());
+                new CallNames(principal.caller()),
+                new AccessMark(principal));
     }
 
     /** A call whose number the caller never reuses. */
-    public Call(ApplicationId application, long sequence, long oldestUnanswered, long deadlineNanos, long moves) {
-        this(application, sequence, oldestUnanswered, deadlineNanos, moves, Optional.empty(), new RetryMark());
+    public Call(
+            Principal principal,
+            ApplicationId application,
+            long sequence,
+            long oldestUnanswered,
+            long deadlineNanos,
+            long moves) {
+        this(
+                principal,
+                application,
+                sequence,
+                oldestUnanswered,
+                deadlineNanos,
+                moves,
+                Optional.empty(),
+                new RetryMark());
+    }
+
+    public Principal principal() {
+        return access.principal();
+    }
+
+    /** A call with the same principal and number, but with another deadline and without the marks of this one. */
+    public Call until(long otherDeadlineNanos) {
+        return new Call(principal(), application, sequence, oldestUnanswered, otherDeadlineNanos, moves);
     }
 
     public RequestId request() {

@@ -20,11 +20,11 @@ public final class CallNames {
             int count,
             @Nullable Named earlier) {}
 
-    private volatile Caller caller = Caller.NODE;
+    private final Caller caller;
     private volatile @Nullable Named latest;
 
-    public void by(Caller who) {
-        caller = who;
+    public CallNames(Caller caller) {
+        this.caller = caller;
     }
 
     public Caller caller() {

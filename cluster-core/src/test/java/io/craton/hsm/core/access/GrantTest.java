@@ -36,6 +36,8 @@ class GrantTest {
             slot=1 id=0A1B* allow=destroy | slot=1 id=0a1b* allow=destroy | Destroy keys with ID starting with 0a1b in slot 1
             slot=1 sign=true key-type=ec class=private-key | slot=1 class=private-key key-type=ec sign=true allow=use | Use keys with class private-key, key type ec and sign true in slot 1
             slot=1 modulus-bits=2048 | slot=1 modulus-bits=2048 allow=use | Use keys with modulus bits 2048 in slot 1
+            slot=1 label=a allow=lifecycle,export,sign | slot=1 label=a allow=sign,export,lifecycle | Sign with, export and manage the lifecycle of keys with label "a" in slot 1
+            slot=1 keys=all allow=encrypt,decrypt,sign,verify,derive,wrap,unwrap | slot=1 keys=all allow=use | Use all keys in slot 1
             slot=1 keys=all allow=so | slot=1 keys=all allow=so | Act as security officer in slot 1
             slot=all keys=all allow=so,destroy,create,use | slot=all keys=all allow=use,create,destroy,so | Use, create and destroy all keys and act as security officer in all slots
             """)
@@ -64,7 +66,7 @@ class GrantTest {
             slot=0 lable=web | cannot be selected
             slot=0 sign=yes | true or false
             slot=0 key-type=rot13 | must be one of
-            slot=0 label=web allow=sign | unknown operation
+            slot=0 label=web allow=read | unknown operation
             slot=0 label=web allow=so | whole token
             """)
     void explainsWhatIsWrongWithAText(String text, String message) {
@@ -98,7 +100,7 @@ class GrantTest {
                 List.of(Grant.parse("slot=1 label=web-1"), Grant.parse("slot=1 label=tmp-* allow=destroy")),
                 Rates.UNLIMITED);
 
-        assertThat(policy.permits(Right.USE, SLOT, KEY)).isTrue();
+        assertThat(policy.permits(Right.SIGN, SLOT, KEY)).isTrue();
         assertThat(policy.permits(Right.DESTROY, SLOT, KEY)).isFalse();
         assertThat(policy.seesAllObjects(SLOT)).isFalse();
         assertThat(policy.sees(new SlotId(65))).isFalse();

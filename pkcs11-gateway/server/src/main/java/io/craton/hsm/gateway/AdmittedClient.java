@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.Quota;
+import io.craton.hsm.core.hsm.Principal;
 
 /** The admission of one connection, which follows the changes of the {@link AllowList}. Not thread-safe. */
 final class AdmittedClient {
@@ -11,6 +12,7 @@ final class AdmittedClient {
     private final Quota quota;
     private AllowList list;
     private Admission admission;
+    private Principal.Application principal;
 
     /** @param list the list that has decided {@code admission} */
     AdmittedClient(ClientIdentity identity, Quota quota, AllowList list, Admission admission) {
@@ -18,6 +20,7 @@ final class AdmittedClient {
         this.quota = quota;
         this.list = list;
         this.admission = admission;
+        this.principal = principalOf(admission);
     }
 
     ClientIdentity identity() {
@@ -32,6 +35,15 @@ final class AdmittedClient {
         return admission;
     }
 
+    /** The application with its present grants. */
+    Principal.Application principal() {
+        return principal;
+    }
+
+    private static Principal.Application principalOf(Admission admission) {
+        return new Principal.Application(admission.peer().caller(), admission.policy());
+    }
+
     /** Whether {@code current} admits the client as the same application. Cheap unless the list has changed. */
     boolean isStillAdmitted(AllowList current) {
         if (current == list) {
@@ -43,6 +55,7 @@ final class AdmittedClient {
         list = current;
         if (!next.equals(admission)) {
             admission = next;
+            principal = principalOf(next);
             quota.limitTo(next.limits());
         }
         return true;

@@ -9,7 +9,6 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.RetryMark;
 import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.id.ApplicationId;
-import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.gateway.request.RequestContent;
 import io.craton.hsm.gateway.request.RequestDispatcher;
@@ -63,8 +62,6 @@ final class Connection implements Runnable {
     private final WireReader in = new WireReader();
     private WireWriter out = new WireWriter();
     private volatile @Nullable ApplicationId application;
-
-    private Caller caller = Caller.NODE;
 
     /** Set once the application is admitted. */
     private @Nullable AdmittedClient admitted;
@@ -195,7 +192,6 @@ final class Connection implements Runnable {
                     yield new HandshakeHandler.Result.Refusal(Ckr.TOKEN_RESOURCE_EXCEEDED, ReplyHeader.RETRY);
                 }
                 admitted = new AdmittedClient(identity, quota.get(), list, admission);
-                caller = admission.peer().caller();
                 frames.chargeTo(quota.get());
                 yield service.handshake(handshake, admission);
             }
@@ -207,7 +203,7 @@ final class Connection implements Runnable {
         return switch (result) {
             case HandshakeHandler.Result.Accepted(ApplicationId peer, var reply) -> {
                 application = peer;
-                log.admitted(caller);
+                log.admitted(admitted().principal().caller());
                 dispatcher = service.dispatcher(admitted().admission().issued());
                 long presence = service.applications()
                         .connected(
@@ -346,6 +342,7 @@ final class Connection implements Runnable {
         long waitMillis = Math.min(header.deadlineMillis(), MAX_DEADLINE_MILLIS);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
         Call call = new Call(
+                admitted().principal(),
                 peer,
                 header.sequence(),
                 header.oldestUnanswered(),
@@ -353,8 +350,6 @@ final class Connection implements Runnable {
                 moves,
                 RequestContent.of(request),
                 new RetryMark());
-        call.names().by(caller);
-        call.access().restrict(caller.name(), admitted().admission().policy());
         if ((header.flags() & RequestHeader.RECEIPT) != 0) {
             call.receipts().accept();
         }

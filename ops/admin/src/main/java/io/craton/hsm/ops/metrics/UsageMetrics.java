@@ -33,7 +33,7 @@ final class UsageMetrics {
     static final MetricGroup<?> APPLICATION = MetricGroup.<Snapshot>group(
                     "application",
                     "Applications",
-                    "Calls of applications on this node. Only the 256 busiest applications have series. JMX shows only the sums.",
+                    "Calls of applications on this node. Only the 256 busiest applications have series. JMX shows only the sums. Calls of operators and of the node itself are counted as \"(operators)\" and \"(node)\".",
                     UsageMetrics::node)
             .with(byApplication("calls", "Calls, successful or not.", ApplicationCounts::calls))
             .with(byApplication("denied", "Calls that no grant allowed.", ApplicationCounts::denied))

@@ -1,6 +1,10 @@
 package io.craton.hsm.ops.route;
 
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.hsm.Principal;
+import io.craton.hsm.core.id.Caller;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -66,5 +70,12 @@ public record ApiCall<Q>(
     /** The authenticated caller. Not available on open routes. */
     public Operator caller() {
         return operator.orElseThrow();
+    }
+
+    /** The principal of the calls that this request makes to tokens. Not available on open routes. */
+    public Principal.Operator principal() {
+        OperatorId id = caller().id();
+        return new Principal.Operator(
+                Caller.operator(id.folded().toString()), new Actor.Person(id.toString(), source), requestId);
     }
 }

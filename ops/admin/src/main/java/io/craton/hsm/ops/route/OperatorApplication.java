@@ -6,8 +6,8 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
-import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import org.slf4j.Logger;
@@ -21,24 +21,20 @@ public final class OperatorApplication {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorApplication.class);
 
     private final ApplicationId application;
-    private final Caller caller;
     private long sequence;
 
     public OperatorApplication(HsmService hsm, OperatorId operator) {
         Peer peer = new Peer.Operator(operator.folded().toString());
         this.application = hsm.admit(peer).application();
-        this.caller = peer.caller();
     }
 
     public ApplicationId application() {
         return application;
     }
 
-    public Call next(long deadlineNanos) {
+    public Call next(Principal.Operator principal, long deadlineNanos) {
         sequence++;
-        Call call = new Call(application, sequence, sequence, deadlineNanos, 0);
-        call.names().by(caller);
-        return call;
+        return new Call(principal, application, sequence, sequence, deadlineNanos, 0);
     }
 
     public RequestId request() {

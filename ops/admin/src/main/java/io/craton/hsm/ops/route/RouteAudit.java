@@ -29,13 +29,10 @@ public final class RouteAudit {
 
     /** Calls the route's handler. Open routes are not audited here; the sign-in service writes its own records. */
     public <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, ApiCall<Q> call) {
-        if (call.operator().isEmpty()) {
+        if (call.operator().isEmpty() || !isAudited(route)) {
             return route.handler().handle(call);
         }
-        Actor.Person person = person(call.caller(), call.source());
-        if (!isAudited(route)) {
-            return OperatorTrail.as(person, () -> route.handler().handle(call));
-        }
+        Actor.Person person = call.principal().person();
         if (!trail.isWritable()) {
             return RouteResult.refused(
                     ProblemKind.UNAVAILABLE, "This node cannot write its audit log. Use another node.");
@@ -44,8 +41,7 @@ public final class RouteAudit {
         UnknownOutcome unknown = new UnknownOutcome();
         RouteResult<R> answer;
         try {
-            answer = unknown.during(
-                    () -> OperatorTrail.as(person, () -> route.handler().handle(call)));
+            answer = unknown.during(() -> route.handler().handle(call));
         } catch (RuntimeException e) {
             // The change may have been made despite the exception.
             trail.refused(person, act, ProblemKind.DEFECT.name(), call.requestId());

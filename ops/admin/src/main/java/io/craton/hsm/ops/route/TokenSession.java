@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -69,9 +70,9 @@ public final class TokenSession {
     }
 
     /** Sends one request to the token and resets the idle time. */
-    public synchronized <T> T use(long deadlineNanos, Function<Call, T> request) {
+    public synchronized <T> T use(Principal.Operator principal, long deadlineNanos, Function<Call, T> request) {
         usedNanos = System.nanoTime();
-        return request.apply(caller.next(deadlineNanos));
+        return request.apply(caller.next(principal, deadlineNanos));
     }
 
     /** Closes the session and logs out. */

@@ -10,6 +10,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -17,6 +18,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -156,6 +158,7 @@ public final class KeyFixture implements AutoCloseable {
         TokenSession open =
                 fixture.sessions.find(session, caller.operator().id()).orElseThrow();
         return open.use(
+                Principal.operator("test"),
                 System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
                 call -> fixture.hsm.ask(call, request.apply(open.handle())));
     }
@@ -210,12 +213,14 @@ public final class KeyFixture implements AutoCloseable {
         ApplicationId id =
                 fixture.hsm.admit(new Peer.Named(application, "test")).application();
         AtomicLong sequence = new AtomicLong();
-        Supplier<Call> calls = () -> {
-            Call call = new Call(
-                    id, sequence.incrementAndGet(), sequence.get(), System.nanoTime() + TimeUnit.MINUTES.toNanos(1), 0);
-            call.names().by(Caller.application(application, "test"));
-            return call;
-        };
+        Supplier<Call> calls = () -> new Call(
+                new Principal.Application(Caller.application(application, "test"), AccessPolicy.UNRESTRICTED),
+                id,
+                sequence.incrementAndGet(),
+                sequence.get(),
+                System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
+                0);
+
         SessionHandle handle = ((Outcome.Done<SessionHandle>)
                         fixture.hsm.ask(calls.get(), new HsmRequest.OpenSession(new SlotId(slot), true)))
                 .value();
@@ -260,6 +265,7 @@ public final class KeyFixture implements AutoCloseable {
         TokenSession open =
                 fixture.sessions.find(session, caller.operator().id()).orElseThrow();
         return open.use(
+                Principal.operator("test"),
                 System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
                 call -> fixture.hsm.ask(call, request.apply(open.handle())));
     }

@@ -8,6 +8,7 @@ import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
@@ -82,7 +83,7 @@ public final class NameTracker extends ForwardingHsm {
     }
 
     private void read(SlotId slot) {
-        Call call = new Call(NO_APPLICATION, 1, 0, System.nanoTime() + READ_TIMEOUT.toNanos(), 0);
+        Call call = new Call(Principal.NODE, NO_APPLICATION, 1, 0, System.nanoTime() + READ_TIMEOUT.toNanos(), 0);
         var _ = ask(call, new HsmRequest.GetToken(slot));
     }
 

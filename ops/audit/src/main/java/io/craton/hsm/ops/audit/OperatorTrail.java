@@ -9,15 +9,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Records operator actions from the API, the console and JMX in the audit log. Thread-safe. */
 public final class OperatorTrail {
-    private static final ScopedValue<Actor.Person> PERSON = ScopedValue.newInstance();
-
     /** The window in which the records of callers without a credential are limited. */
     static final Duration ANONYMOUS_WINDOW = Duration.ofMinutes(10);
 
@@ -42,16 +38,6 @@ public final class OperatorTrail {
         this.tokens = tokens;
         this.trail = trail;
         this.clock = clock;
-    }
-
-    /** Runs {@code work} so that its token requests are attributed to {@code person}. */
-    public static <T> T as(Actor.Person person, Supplier<T> work) {
-        return ScopedValue.where(PERSON, person).call(work::get);
-    }
-
-    /** The operator on whose behalf this thread is running. */
-    static Optional<Actor> present() {
-        return PERSON.isBound() ? Optional.of(PERSON.get()) : Optional.empty();
     }
 
     /** Adds the label that the token has now, unless {@code act} names a token already. Blocks briefly. */

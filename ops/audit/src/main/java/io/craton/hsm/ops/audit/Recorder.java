@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.audit;
 
+import io.craton.hsm.actors.access.ApplicationTraffic;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
@@ -9,9 +10,11 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.lifecycle.KeyState;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Runs application requests and records them in the audit log. If the record cannot be written, the result is {@link
+ * Runs requests and records them in the audit log. If the record cannot be written, the result is {@link
  * Fault#NO_MAJORITY}, which makes the client library retry on another node. That node finds the result of the first
  * attempt and records it. Thread-safe.
  */
@@ -114,7 +117,7 @@ public final class Recorder {
         if (outcome.isDone() || denial.isEmpty()) {
             return false;
         }
-        denials.admit(String.valueOf(call.access().application()), denial.get(), clock.instant())
+        denials.admit(ApplicationTraffic.nameOf(call.principal()), denial.get(), clock.instant())
                 .ifPresent(suppressed -> {
                     Act denied = act.with(
                                     List.of(Act.detail("reason", denial.get().label())))
@@ -139,23 +142,19 @@ public final class Recorder {
      * their own name.
      */
     void admitted(ApplicationId application, Peer peer) {
-        if (OperatorTrail.present().isPresent()) {
-            return;
-        }
-        var _ = trail.writeSoon(new AuditEntry(
-                clock.instant(),
-                new Actor.Application(application, peer.caller()),
-                initialize(peer),
-                AuditEntry.SUCCESS,
-                ""));
+        initialize(peer).ifPresent(act -> {
+            var _ = trail.writeSoon(new AuditEntry(
+                    clock.instant(), new Actor.Application(application, peer.caller()), act, AuditEntry.SUCCESS, ""));
+        });
     }
 
-    private static Act initialize(Peer peer) {
+    private static Optional<Act> initialize(Peer peer) {
         return switch (peer) {
-            case Peer.LocalUser(int uid, long _, String _) -> Act.of("Initialize", Act.detail("user", uid));
+            case Peer.LocalUser(int uid, long _, String _) ->
+                Optional.of(Act.of("Initialize", Act.detail("user", uid)));
             case Peer.Named(String name, String origin, long _) ->
-                Act.of("Initialize", Act.detail("name", name), Act.detail("from", origin));
-            case Peer.Operator(String name) -> Act.of("Initialize", Act.detail("name", name));
+                Optional.of(Act.of("Initialize", Act.detail("name", name), Act.detail("from", origin)));
+            case Peer.Operator _ -> Optional.empty();
         };
     }
 
@@ -171,14 +170,26 @@ public final class Recorder {
                 : act.with(List.of(Act.detail("key_state", state.get().word()))).asApproved(false);
     }
 
+    /** An operator's API request has a record of its own, so its calls are marked as its steps. */
     private AuditEntry entry(Call call, Act act, String result) {
-        return new AuditEntry(
-                clock.instant(),
-                OperatorTrail.present()
-                        .orElseGet(() -> new Actor.Application(
-                                call.application(), call.names().caller())),
-                names.add(call, withKeyState(call, act)),
-                result,
-                Long.toString(call.sequence()));
+        Instant now = clock.instant();
+        Act named = names.add(call, withKeyState(call, act));
+        return switch (call.principal()) {
+            case Principal.Application it ->
+                new AuditEntry(
+                        now,
+                        new Actor.Application(call.application(), it.caller()),
+                        named,
+                        result,
+                        Long.toString(call.sequence()));
+            case Principal.Operator it ->
+                new AuditEntry(
+                        now,
+                        it.person(),
+                        named.with(List.of(Act.detail("step", call.sequence()))),
+                        result,
+                        it.request());
+            case Principal.Node _ -> new AuditEntry(now, Actor.Itself.NODE, named, result, "");
+        };
     }
 }

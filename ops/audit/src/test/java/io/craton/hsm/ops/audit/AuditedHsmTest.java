@@ -20,8 +20,10 @@ import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TlsKeys;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -81,7 +83,8 @@ class AuditedHsmTest {
     private static final SessionHandle SESSION = SessionHandle.of(new SlotId(3), 1);
     private static final ObjectHandle KEY = ObjectHandle.ofToken(21);
     private static final ObjectHandle SESSION_KEY = ObjectHandle.ofSession(SESSION, 1);
-    private static final Call CALL = new Call(APPLICATION, 5, 5, Long.MAX_VALUE, 0);
+    private static final Principal WEB = Principal.application("web", AccessPolicy.UNRESTRICTED);
+    private static final Call CALL = new Call(WEB, APPLICATION, 5, 5, Long.MAX_VALUE, 0);
 
     /** A PIN argument that counts how often it was closed. */
     private static final class Pin implements Secret {
@@ -230,8 +233,7 @@ class AuditedHsmTest {
     @MethodSource("requests")
     void recordsTheReasonOfEveryDeniedRequestButNotAFlood(Class<?> type) throws Exception {
         keyUses = KeyUses.LEFT_OUT;
-        Call call = new Call(APPLICATION, 5, 5, Long.MAX_VALUE, 0);
-        call.access().restrict("web", AccessPolicy.NONE);
+        Call call = new Call(Principal.application("web", AccessPolicy.NONE), APPLICATION, 5, 5, Long.MAX_VALUE, 0);
         next = call.access().deny(Denial.SLOT_NOT_GRANTED, Fault.SESSION_HANDLE_INVALID);
         HsmService audited = audited();
 
@@ -427,7 +429,7 @@ class AuditedHsmTest {
 
     @Test
     void reportsWhatWasAnsweredFromTheRecordOfAnEarlierAttempt() {
-        Call call = new Call(APPLICATION, 6, 6, Long.MAX_VALUE, 0);
+        Call call = new Call(WEB, APPLICATION, 6, 6, Long.MAX_VALUE, 0);
         call.retry().set();
         audited().ask(call, new HsmRequest.DestroyObject(SESSION, KEY));
         assertThat(trail.entries)
@@ -458,7 +460,7 @@ class AuditedHsmTest {
     @Test
     void recordsTheStateOfAKeyThatIsNotActive() {
         OperationSpec use = new OperationSpec(Mechanism.SHA256_RSA_PKCS, MechanismParameters.None.NONE, KEY);
-        Call call = new Call(APPLICATION, 6, 6, Long.MAX_VALUE, 0);
+        Call call = new Call(WEB, APPLICATION, 6, 6, Long.MAX_VALUE, 0);
         call.rules().noteState(KeyState.DEACTIVATED);
 
         audited().ask(call, new HsmRequest.BeginOperation(SESSION, 1, Operation.VERIFY, use));
@@ -468,12 +470,30 @@ class AuditedHsmTest {
     }
 
     @Test
-    void namesTheResponsibleOperator() {
+    void recordsTheCallsOfAnOperatorAsStepsOfTheirRequest() {
         Actor.Person anne = new Actor.Person("certificate:anne", "192.0.2.1");
-        OperatorTrail.as(anne, () -> audited().ask(CALL, new HsmRequest.DestroyObject(SESSION, KEY)));
-        assertThat(trail.entries)
-                .singleElement()
-                .satisfies(entry -> assertThat(entry.actor()).isEqualTo(anne));
+        Principal operator = new Principal.Operator(Caller.operator(anne.operator()), anne, "api-request");
+
+        audited()
+                .ask(
+                        new Call(operator, APPLICATION, 3, 3, Long.MAX_VALUE, 0),
+                        new HsmRequest.DestroyObject(SESSION, KEY));
+
+        assertThat(trail.entries).singleElement().satisfies(entry -> {
+            assertThat(entry.actor()).isEqualTo(anne);
+            assertThat(entry.request()).isEqualTo("api-request");
+            assertThat(entry.act().details()).contains(Act.detail("step", 3L));
+        });
+    }
+
+    @Test
+    void recordsScheduledWorkUnderTheNode() {
+        audited()
+                .ask(
+                        new Call(Principal.NODE, APPLICATION, 1, 1, Long.MAX_VALUE, 0),
+                        new HsmRequest.DestroyObject(SESSION, KEY));
+
+        assertThat(trail.entries).extracting(AuditEntry::actor).containsExactly(Actor.Itself.NODE);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -13,6 +14,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -51,12 +53,13 @@ class RecordNamesTest {
     private <R> R ask(HsmRequest<R> request) {
         sequence++;
         Call call = new Call(
+                new Principal.Application(WEB.caller(), AccessPolicy.UNRESTRICTED),
                 process,
                 sequence,
                 sequence,
                 System.nanoTime() + Duration.ofMinutes(1).toNanos(),
                 0);
-        call.names().by(WEB.caller());
+
         Outcome<R> outcome = hsm.ask(call, request);
         if (outcome instanceof Outcome.Done<R>(R value)) {
             return value;

@@ -124,7 +124,7 @@ public final class ApplicationService implements AutoCloseable {
     /** The applications that may use a key with these attributes, if they know the PIN. Does not block. */
     public List<RegisteredApplication> permitted(SlotId slot, Attributes key) {
         return current().applications().stream()
-                .filter(application -> application.policy().permits(Right.USE, slot, key))
+                .filter(application -> application.policy().permitsOneOf(Right.USE, slot, key))
                 .toList();
     }
 

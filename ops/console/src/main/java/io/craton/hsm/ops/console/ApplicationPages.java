@@ -171,8 +171,17 @@ final class ApplicationPages implements Area {
             case "attribute" -> field(form.text("attribute").replaceAll("[^a-z0-9-]", ""), form.text("value"));
             default -> field("label", form.text("label"));
         };
-        return field("slot", form.text("slot")) + " " + keys + " "
-                + field("allow", String.join(",", form.texts("allow")));
+        return field("slot", form.text("slot")) + " " + keys + " " + field("allow", String.join(",", operations(form)));
+    }
+
+    /** Single operations replace "use", which is selected by default. */
+    private static List<String> operations(Form form) {
+        List<String> operations = new ArrayList<>(form.texts("only"));
+        boolean isLimited = !operations.isEmpty();
+        form.texts("allow").stream()
+                .filter(it -> !isLimited || !it.equals("use"))
+                .forEach(operations::add);
+        return operations;
     }
 
     /** The audit log gets the same text as from the command line. The API explains an invalid grant. */

@@ -18,6 +18,9 @@ class ApplicationPagesTest {
     void buildsAGrantFromTheChosenKindOfKeys() {
         assertThat(grant("slot=1&keys=all&label=x&allow[]=use&allow[]=so").text())
                 .isEqualTo("slot=1 keys=all allow=use,so");
+        assertThat(grant("slot=0&keys=all&allow[]=use&only[]=sign&only[]=verify&allow[]=export")
+                        .text())
+                .isEqualTo("slot=0 keys=all allow=sign,verify,export");
         assertThat(grant("slot=0&keys=id&id=0a&allow[]=create").text()).isEqualTo("slot=0 id=0a allow=create");
         assertThat(grant("slot=0&keys=attribute&attribute=key-type&value=ec&allow[]=use")
                         .text())

@@ -1,8 +1,10 @@
 package io.craton.hsm.gateway.fuzz;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.gateway.InterceptedHsm;
 import io.craton.hsm.gateway.request.RequestDispatcher;
@@ -64,7 +66,13 @@ public final class RequestFuzz {
 
     private static void answer(
             RequestDispatcher dispatcher, ApplicationId application, long sequence, Request request) {
-        Call call = new Call(application, sequence, sequence, System.nanoTime() + PATIENCE_NANOS, 0);
+        Call call = new Call(
+                Principal.application("test", AccessPolicy.UNRESTRICTED),
+                application,
+                sequence,
+                sequence,
+                System.nanoTime() + PATIENCE_NANOS,
+                0);
         call.receipts().accept();
         WireResult answer = dispatcher.answer(call, request);
         ReplyHeader header = new ReplyHeader(request.type(), answer.flags(), sequence, answer.code(), answer.stamp());

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.session.CommittedVersion;
@@ -31,7 +33,13 @@ class InFlightChangesTest {
     private final AtomicInteger attempts = new AtomicInteger();
 
     private static Call call(long number, Duration patience) {
-        return new Call(APPLICATION, number, number, System.nanoTime() + patience.toNanos(), 0);
+        return new Call(
+                Principal.application("test", AccessPolicy.UNRESTRICTED),
+                APPLICATION,
+                number,
+                number,
+                System.nanoTime() + patience.toNanos(),
+                0);
     }
 
     /** Starts {@code change} on another thread and returns once that thread is waiting. */

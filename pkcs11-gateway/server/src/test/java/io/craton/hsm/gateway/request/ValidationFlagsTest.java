@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -38,8 +40,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The approved-service indicator in PKCS#11: the flags of the last operation and of keys. */
 class ValidationFlagsTest {
-    private static final Call CALL =
-            new Call(new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])), 1, 1, Long.MAX_VALUE, 0);
+    private static final Call CALL = new Call(
+            Principal.application("test", AccessPolicy.UNRESTRICTED),
+            new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])),
+            1,
+            1,
+            Long.MAX_VALUE,
+            0);
 
     /** The flags that the library uses in operation.c and in the key management functions. */
     private static final Map<Operation, Long> USAGES = Map.ofEntries(
@@ -151,7 +158,8 @@ class ValidationFlagsTest {
     void tellsTheLibraryThatACallUsedAKeyThatIsNotActive() {
         RequestDispatcher gateway = new RequestDispatcher(hsm, new LongAdder(), new LongAdder());
         Request request = new Request.ValidationFlags(0, 0);
-        Call call = new Call(CALL.application(), 2, 2, Long.MAX_VALUE, 0);
+        Call call = new Call(
+                Principal.application("test", AccessPolicy.UNRESTRICTED), CALL.application(), 2, 2, Long.MAX_VALUE, 0);
         call.rules().noteState(KeyState.ACTIVE);
         assertThat(gateway.answer(call, request).flags()).isZero();
 

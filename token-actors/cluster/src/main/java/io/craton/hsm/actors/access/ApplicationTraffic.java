@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.access;
 
+import io.craton.hsm.core.hsm.Principal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,14 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The calls and rate limits of the applications on this node, by name. Thread-safe; only a new name takes a lock. */
+/** The calls and rate limits of the principals on this node, by name. Thread-safe; only a new name takes a lock. */
 public final class ApplicationTraffic {
     /** Bounds the names, also those of deleted applications and of wildcards. Idle names are dropped first. */
     static final int MAX_APPLICATIONS = 2_048;
 
     private final Map<String, ApplicationMeter> meters = new ConcurrentHashMap<>();
 
-    /** The applications that have called this node, busiest first. Counts restart if a name was dropped. */
+    /**
+     * The name under which calls are counted. No registered application has parentheses in its name. Operators share
+     * one, because the counts go to monitoring systems.
+     */
+    public static String nameOf(Principal principal) {
+        return switch (principal) {
+            case Principal.Application it -> it.caller().name();
+            case Principal.Operator _ -> "(operators)";
+            case Principal.Node _ -> "(node)";
+        };
+    }
+
+    /** The principals that have called this node, busiest first. Counts restart if a name was dropped. */
     public List<ApplicationCounts> counts() {
         return meters.entrySet().stream()
                 .map(entry -> entry.getValue().counts(entry.getKey()))

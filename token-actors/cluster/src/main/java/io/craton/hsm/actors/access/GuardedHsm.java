@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Checks each request of an application against its {@link Requirement}, and counts calls and rejections. The edge
- * behind it checks the grants on objects. Thread-safe.
+ * Checks the {@link Requirement} of each request against the policy of its principal, and counts calls and rejections.
+ * The edge behind it checks the grants on objects. Thread-safe.
  */
 public final class GuardedHsm extends ForwardingHsm {
     /** Enough for one call per second, and well below the 2.5 s after which the client library tries another node. */
@@ -45,11 +45,7 @@ public final class GuardedHsm extends ForwardingHsm {
 
     @Override
     public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
-        String application = call.access().application();
-        if (application == null) {
-            return next.ask(call, request);
-        }
-        ApplicationMeter meter = traffic.meter(application);
+        ApplicationMeter meter = traffic.meter(ApplicationTraffic.nameOf(call.principal()));
         meter.calls.increment();
         Outcome<R> outcome =
                 call.access().policy().isUnrestricted() ? next.ask(call, request) : askRestricted(call, request, meter);

@@ -196,7 +196,7 @@ final class EdgeService implements HsmService {
             case HsmRequest.DestroyObject r -> objects.destroy(call, r.session(), r.object());
             case HsmRequest.SetAttributes r -> setAttributes(call, r.session(), r.object(), r.changes());
             case HsmRequest.GetAttributes r -> objects.attributes(call, r.session(), r.object(), r.types());
-            case HsmRequest.GetPublicAttributes r -> objects.facts(call, r.session(), r.object());
+            case HsmRequest.GetPublicAttributes r -> objects.publicAttributes(call, r.session(), r.object());
             case HsmRequest.FindObjects r -> finder.find(call, r.session(), r.wanted(), r.after(), r.limit());
 
             case HsmRequest.PresentReceipts r -> objects.restore(call, r.receipts());

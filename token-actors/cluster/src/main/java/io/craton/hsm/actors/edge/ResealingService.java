@@ -10,6 +10,7 @@ import io.craton.hsm.actors.seal.Resealer;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -88,7 +89,8 @@ public final class ResealingService {
                         .of(left.getValue())
                         .map(Residency::knownMoves)
                         .orElse(0L);
-                var _ = registry.session(new Call(left.getValue(), 1, 0, deadline, moves), left.getKey());
+                var _ = registry.session(
+                        new Call(Principal.NODE, left.getValue(), 1, 0, deadline, moves), left.getKey());
             }
         }
         long left = 0;

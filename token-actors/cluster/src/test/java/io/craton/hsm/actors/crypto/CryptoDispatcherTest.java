@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
@@ -186,6 +188,12 @@ class CryptoDispatcherTest {
     }
 
     private static Call call(Duration timeout) {
-        return new Call(APPLICATION, 1, 1, System.nanoTime() + timeout.toNanos(), 0);
+        return new Call(
+                Principal.application("test", AccessPolicy.UNRESTRICTED),
+                APPLICATION,
+                1,
+                1,
+                System.nanoTime() + timeout.toNanos(),
+                0);
     }
 }

@@ -44,14 +44,18 @@ class GrantedChangeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
-            allow              | sign  | read  | create | copy  | change | destroy
-            use                | true  | true  | false  | false | false  | false
-            create             | false | false | true   | false | false  | false
-            destroy            | false | false | false  | false | false  | true
-            use,create         | true  | true  | true   | true  | false  | false
-            use,destroy        | true  | true  | false  | false | false  | true
-            create,destroy     | false | false | true   | false | true   | true
-            use,create,destroy | true  | true  | true   | true  | true   | true
+            allow                     | sign  | read  | create | copy  | change | destroy
+            use                       | true  | false | false  | false | false  | false
+            export                    | false | true  | false  | false | false  | false
+            create                    | false | false | true   | false | false  | false
+            destroy                   | false | false | false  | false | false  | true
+            lifecycle                 | false | false | false  | false | false  | false
+            use,create                | true  | false | true   | false | false  | false
+            sign,export,create        | true  | true  | true   | false | false  | false
+            use,export,create         | true  | true  | true   | true  | false  | false
+            use,export,destroy        | true  | true  | false  | false | false  | true
+            create,destroy            | false | false | true   | false | true   | true
+            use,export,create,destroy | true  | true  | true   | true  | true   | true
             """)
     void permitsExactlyTheGrantedOperations(
             String allow, boolean sign, boolean read, boolean create, boolean copy, boolean change, boolean destroy) {

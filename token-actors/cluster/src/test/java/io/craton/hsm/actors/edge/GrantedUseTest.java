@@ -54,7 +54,7 @@ class GrantedUseTest {
         ObjectHandle own = app.key("@own");
         ObjectHandle foreign = app.key("@foreign");
         done(app.ask(app.mac(foreign)));
-        app.grant("label=@own allow=use,create,destroy");
+        app.grant("label=@own allow=use,export,create,destroy");
         Template secret = Template.of(Attributes.builder()
                 .put(ObjectClass.SECRET_KEY)
                 .put(KeyType.GENERIC_SECRET)

@@ -25,6 +25,7 @@ import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -268,7 +269,7 @@ public final class InMemoryNode {
 
     private synchronized Call call() {
         sequence++;
-        return new Call(officer, sequence, sequence, deadline(), 0);
+        return new Call(Principal.operator("test-setup"), officer, sequence, sequence, deadline(), 0);
     }
 
     private Secret pin(String text) {

@@ -13,6 +13,7 @@ import io.craton.hsm.actors.memory.NodeMemory.Budget;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -120,9 +121,8 @@ class MemoryLimitTest {
     }
 
     private Outcome<ObjectHandle> create(TestApplication by, SessionHandle session, boolean onToken) {
-        Call call = by.call();
-        call.names().by(new Peer.Named(by == modest ? "modest" : "greedy", "").caller());
-        return by.at().ask(call, new HsmRequest.CreateObject(session, Template.of(large(onToken))));
+        by.restrict(by == modest ? "modest" : "greedy", AccessPolicy.UNRESTRICTED);
+        return by.at().ask(by.call(), new HsmRequest.CreateObject(session, Template.of(large(onToken))));
     }
 
     private static void destroy(TestApplication by, SessionHandle session, List<ObjectHandle> objects) {
@@ -305,7 +305,12 @@ class MemoryLimitTest {
             }
             // It never confirms that it has received an answer.
             Call call = new Call(
-                    processes.getLast().id(), sequence.get(), 0, greedy.call().deadlineNanos(), 0);
+                    processes.getLast().principal(),
+                    processes.getLast().id(),
+                    sequence.get(),
+                    0,
+                    greedy.call().deadlineNanos(),
+                    0);
             return processes
                     .getLast()
                     .at()

@@ -330,7 +330,13 @@ class ReceiptTest {
 
     private Call concurrentWith(Call unanswered) {
         Call next = application.call(BRIEFLY);
-        return new Call(next.application(), next.sequence(), unanswered.sequence(), next.deadlineNanos(), next.moves());
+        return new Call(
+                next.principal(),
+                next.application(),
+                next.sequence(),
+                unanswered.sequence(),
+                next.deadlineNanos(),
+                next.moves());
     }
 
     @Test

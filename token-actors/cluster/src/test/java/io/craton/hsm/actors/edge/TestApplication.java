@@ -14,6 +14,7 @@ import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.RetryMark;
 import io.craton.hsm.core.hsm.SessionView;
 import io.craton.hsm.core.id.ApplicationId;
@@ -35,7 +36,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Behaves like the client library: numbers its requests and talks to one node at a time. Not thread-safe. */
 public final class TestApplication {
@@ -52,8 +52,7 @@ public final class TestApplication {
     private String node;
     private long sequence;
     private long moves;
-    private @Nullable String name;
-    private AccessPolicy policy = AccessPolicy.UNRESTRICTED;
+    private Principal principal;
 
     public TestApplication(FakeCluster cluster, String node) {
         this(cluster, node, new Peer.LocalUser(1000));
@@ -63,6 +62,7 @@ public final class TestApplication {
         this.cluster = cluster;
         this.node = node;
         this.id = cluster.service(node).admit(owner).application();
+        this.principal = Principal.application(owner.caller().name(), AccessPolicy.UNRESTRICTED);
     }
 
     /** An application that logs in to a token it initialises in {@code slot}, with a user PIN. */
@@ -104,20 +104,20 @@ public final class TestApplication {
 
     public Call call(Duration timeout) {
         sequence++;
-        return restricted(new Call(id, sequence, sequence, System.nanoTime() + timeout.toNanos(), moves));
+        return new Call(principal, id, sequence, sequence, System.nanoTime() + timeout.toNanos(), moves);
     }
 
     /** Makes the next calls as a registered application with this policy. */
     void restrict(String application, AccessPolicy current) {
-        name = application;
-        policy = current;
+        actAs(Principal.application(application, current));
     }
 
-    private Call restricted(Call call) {
-        if (name != null) {
-            call.access().restrict(name, policy);
-        }
-        return call;
+    void actAs(Principal next) {
+        principal = next;
+    }
+
+    Principal principal() {
+        return principal;
     }
 
     /** A call with this content digest. */
@@ -131,26 +131,28 @@ public final class TestApplication {
     }
 
     Call again(Call call, Duration timeout) {
-        return restricted(new Call(
+        return new Call(
+                principal,
                 call.application(),
                 call.sequence(),
                 call.oldestUnanswered(),
                 System.nanoTime() + timeout.toNanos(),
                 moves,
                 call.content(),
-                new RetryMark()));
+                new RetryMark());
     }
 
     /** Another request under the same number. */
     Call as(Call call, Octets content) {
-        return restricted(new Call(
+        return new Call(
+                principal,
                 call.application(),
                 call.sequence(),
                 call.oldestUnanswered(),
                 call.deadlineNanos(),
                 moves,
                 Optional.of(content),
-                new RetryMark()));
+                new RetryMark());
     }
 
     public Secret pin(String text) {

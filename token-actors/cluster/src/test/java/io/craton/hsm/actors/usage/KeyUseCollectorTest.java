@@ -122,8 +122,7 @@ final class KeyUseCollectorTest {
     }
 
     private void use(ObjectHandle key, String label) {
-        CallNames names = new CallNames();
-        names.by(Caller.application("web", ""));
+        CallNames names = new CallNames(Caller.application("web", ""));
         names.note(key, new ObjectName(label, ""));
         uses.count(SLOT, key, names);
     }

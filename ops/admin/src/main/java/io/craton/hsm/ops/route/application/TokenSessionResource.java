@@ -75,7 +75,7 @@ public final class TokenSessionResource {
         }
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
         Outcome<SessionHandle> opened =
-                hsm.ask(caller.next(call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));
+                hsm.ask(caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));
         RouteResult<Opened> answer = switch (opened) {
             case Outcome.Refused<SessionHandle>(Fault fault) -> new RouteResult.Refused<>(Problem.of(fault));
             case Outcome.Done<SessionHandle>(SessionHandle handle) -> logIn(hsm, caller, handle, call);
@@ -93,7 +93,7 @@ public final class TokenSessionResource {
         if (pin != null) {
             login = Optional.of(Role.USER);
             Outcome<Outcome.Unit> done = hsm.ask(
-                    caller.next(call.deadlineNanos()),
+                    caller.next(call.principal(), call.deadlineNanos()),
                     new HsmRequest.Login(handle, Role.USER, pin.into(hsm.secrets())));
             if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
                 return new RouteResult.Refused<>(Problem.of(fault));

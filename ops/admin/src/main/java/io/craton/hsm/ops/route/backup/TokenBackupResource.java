@@ -204,22 +204,24 @@ public final class TokenBackupResource {
     /** Wrong PINs are counted, and lock the PIN, as in any other login. */
     private static RouteResult<Outcome.Unit> logIn(
             HsmService hsm, OperatorApplication operator, SlotId slot, ApiCall<TokenBackupRequest> call) {
-        Outcome<SessionHandle> opened = hsm.ask(operator.next(deadline()), new HsmRequest.OpenSession(slot, true));
+        Outcome<SessionHandle> opened =
+                hsm.ask(operator.next(call.principal(), deadline()), new HsmRequest.OpenSession(slot, true));
         return RouteResult.of(opened, it -> it)
                 .then(session -> checked(
                                 "SO PIN",
                                 hsm.ask(
-                                                operator.next(deadline()),
+                                                operator.next(call.principal(), deadline()),
                                                 new HsmRequest.Login(
                                                         session,
                                                         Role.SECURITY_OFFICER,
                                                         call.request().soPin().into(hsm.secrets())))
-                                        .flatMap(_ ->
-                                                hsm.ask(operator.next(deadline()), new HsmRequest.Logout(session))))
+                                        .flatMap(_ -> hsm.ask(
+                                                operator.next(call.principal(), deadline()),
+                                                new HsmRequest.Logout(session))))
                         .then(_ -> checked(
                                 "user PIN",
                                 hsm.ask(
-                                        operator.next(deadline()),
+                                        operator.next(call.principal(), deadline()),
                                         new HsmRequest.Login(
                                                 session,
                                                 Role.USER,

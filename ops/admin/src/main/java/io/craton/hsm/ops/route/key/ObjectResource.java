@@ -129,6 +129,7 @@ public final class ObjectResource {
         ObjectQuery query = new ObjectQuery(wanted.get(), part, after.get(), limit.get());
         return RouteResult.of(
                 session.use(
+                        call.principal(),
                         call.deadlineNanos(),
                         it -> admin.objects(it.application(), session.handle(), query, it.deadlineNanos())),
                 ObjectResource::page);
@@ -173,6 +174,7 @@ public final class ObjectResource {
                 access,
                 hsm -> RouteResult.of(
                         session.use(
+                                call.principal(),
                                 call.deadlineNanos(),
                                 it -> hsm.ask(it, new HsmRequest.GetPublicAttributes(session.handle(), object))),
                         attributes -> ObjectView.whole(object, attributes)));

@@ -4,7 +4,6 @@ import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.rotation.RotationRefusal;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.ops.route.ApiCall;
@@ -103,7 +102,7 @@ public final class RotationResource {
     }
 
     private <R> RouteResult<R> withKey(ApiCall<?> call, Function<RotatedKey, RouteResult<R>> next) {
-        KeyUser by = KeyUser.of(Caller.operator(call.caller().id().folded().toString()));
+        KeyUser by = KeyUser.of(call.principal().caller());
         return service(node)
                 .then(service -> TokenAccess.of(
                         node,

@@ -10,6 +10,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -33,7 +34,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What one API call can do through the caller's token session. Every method blocks at most until the call's deadline. */
-public record TokenAccess(HsmService hsm, AdminService admin, TokenSession session, long deadlineNanos) {
+public record TokenAccess(
+        HsmService hsm, AdminService admin, TokenSession session, Principal.Operator principal, long deadlineNanos) {
     /** The most objects that one search returns. They are grouped and sorted in memory. */
     static final int MAX_OBJECTS = 10_000;
 
@@ -50,7 +52,9 @@ public record TokenAccess(HsmService hsm, AdminService admin, TokenSession sessi
                 .map(session -> ServingNode.hsm(
                         node,
                         hsm -> ServingNode.admin(
-                                node, admin -> next.apply(new TokenAccess(hsm, admin, session, call.deadlineNanos())))))
+                                node,
+                                admin -> next.apply(
+                                        new TokenAccess(hsm, admin, session, call.principal(), call.deadlineNanos())))))
                 .orElseGet(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
     }
 
@@ -73,7 +77,7 @@ public record TokenAccess(HsmService hsm, AdminService admin, TokenSession sessi
 
     public <R> RouteResult<R> ask(Function<SessionHandle, HsmRequest<R>> request) {
         return RouteResult.of(
-                session.use(deadlineNanos, call -> hsm.ask(call, request.apply(session.handle()))),
+                session.use(principal, deadlineNanos, call -> hsm.ask(call, request.apply(session.handle()))),
                 Function.identity());
     }
 
@@ -119,7 +123,9 @@ public record TokenAccess(HsmService hsm, AdminService admin, TokenSession sessi
                     found.isEmpty() ? new ObjectHandle(0) : found.getLast().object(),
                     PAGE);
             Outcome<Page<ObjectSummary>> answer = session.use(
-                    deadlineNanos, call -> admin.objects(call.application(), session.handle(), query, deadlineNanos));
+                    principal,
+                    deadlineNanos,
+                    call -> admin.objects(call.application(), session.handle(), query, deadlineNanos));
             if (!(answer instanceof Outcome.Done<Page<ObjectSummary>>(Page<ObjectSummary> page))) {
                 return RouteResult.of(answer, Function.identity());
             }

@@ -126,8 +126,8 @@ public final class SlotResource {
         String label = call.request().label();
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
         Secret soPin = call.request().soPin().into(hsm.secrets());
-        Outcome<Outcome.Unit> done =
-                hsm.ask(caller.next(call.deadlineNanos()), new HsmRequest.InitToken(slot, soPin, label));
+        Outcome<Outcome.Unit> done = hsm.ask(
+                caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.InitToken(slot, soPin, label));
         if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
             // The token keeps state for an application that tried a PIN until the application leaves.
             caller.leave(access, slot, call.deadlineNanos());
@@ -177,12 +177,12 @@ public final class SlotResource {
             Function<SessionHandle, HsmRequest<Outcome.Unit>> change) {
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
         Outcome<SessionHandle> opened =
-                hsm.ask(caller.next(call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));
+                hsm.ask(caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));
         try {
             Outcome<Outcome.Unit> done = opened.flatMap(session -> hsm.ask(
-                            caller.next(call.deadlineNanos()),
+                            caller.next(call.principal(), call.deadlineNanos()),
                             new HsmRequest.Login(session, Role.SECURITY_OFFICER, soPin.into(hsm.secrets())))
-                    .flatMap(_ -> hsm.ask(caller.next(call.deadlineNanos()), change.apply(session))));
+                    .flatMap(_ -> hsm.ask(caller.next(call.principal(), call.deadlineNanos()), change.apply(session))));
             return done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
                     ? refused(
                             fault,

@@ -222,8 +222,9 @@ public final class TransportKeyResource {
                         hsm -> ServingNode.admin(node, admin -> {
                             OperatorApplication caller =
                                     new OperatorApplication(hsm, call.caller().id());
-                            Outcome<SessionHandle> opened =
-                                    hsm.ask(caller.next(call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));
+                            Outcome<SessionHandle> opened = hsm.ask(
+                                    caller.next(call.principal(), call.deadlineNanos()),
+                                    new HsmRequest.OpenSession(slot, true));
                             return RouteResult.of(opened, Function.identity()).then(handle -> {
                                 TokenSession session = new TokenSession(
                                         "",
@@ -232,7 +233,8 @@ public final class TransportKeyResource {
                                         handle,
                                         Optional.of(Role.SECURITY_OFFICER),
                                         System.nanoTime());
-                                TokenAccess access = new TokenAccess(hsm, admin, session, call.deadlineNanos());
+                                TokenAccess access =
+                                        new TokenAccess(hsm, admin, session, call.principal(), call.deadlineNanos());
                                 try {
                                     return access.ask(it -> new HsmRequest.Login(
                                                     it,

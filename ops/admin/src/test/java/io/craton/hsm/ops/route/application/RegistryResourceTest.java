@@ -7,6 +7,7 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -16,6 +17,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
@@ -204,7 +206,15 @@ class RegistryResourceTest {
                 fixture.hsm.admit(new Peer.Named("orphan", "", generation)).application();
         ApplicationId other = fixture.hsm.admit(new Peer.Named("other", "")).application();
         for (ApplicationId process : List.of(own, other)) {
-            assertThat(fixture.hsm.ask(new Call(process, 1, 1, deadline, 0), new HsmRequest.OpenSession(slot, false)))
+            assertThat(fixture.hsm.ask(
+                            new Call(
+                                    Principal.application("test", AccessPolicy.UNRESTRICTED),
+                                    process,
+                                    1,
+                                    1,
+                                    deadline,
+                                    0),
+                            new HsmRequest.OpenSession(slot, false)))
                     .isInstanceOf(Outcome.Done.class);
         }
 

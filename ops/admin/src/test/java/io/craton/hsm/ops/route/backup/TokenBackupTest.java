@@ -23,6 +23,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
@@ -206,7 +207,7 @@ class TokenBackupTest {
         }
 
         <R> Outcome<R> ask(HsmRequest<R> request) {
-            return hsm.ask(application.next(deadline()), request);
+            return hsm.ask(application.next(Principal.operator("certificate:user"), deadline()), request);
         }
 
         ObjectHandle key(String label) {

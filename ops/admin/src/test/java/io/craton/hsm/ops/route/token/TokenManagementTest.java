@@ -13,6 +13,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -249,7 +250,9 @@ class TokenManagementTest {
     }
 
     private Call next() {
-        return application.next(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+        return application.next(
+                Principal.operator("test:app"),
+                System.nanoTime() + Duration.ofMinutes(1).toNanos());
     }
 
     private Secret secret(String text) {

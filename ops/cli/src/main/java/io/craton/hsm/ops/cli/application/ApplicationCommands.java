@@ -15,7 +15,6 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  craton-admin application create web",
             "  craton-admin application grant web --token payments --key tls",
+            "  craton-admin application grant ci --token release --key signer --allow sign,verify",
             "  craton-admin application revoke web"
         },
         subcommands = {
@@ -252,7 +252,7 @@ public final class ApplicationCommands {
 
     @Command(
             name = "grant",
-            footerHeading = "%nWithout --allow, the application may use the keys.%n" + EXAMPLES,
+            footerHeading = "%nWithout --allow, the application may use the keys, but not export them.%n" + EXAMPLES,
             footer = {
                 "  craton-admin application grant web --token payments --key tls",
                 "  craton-admin application grant ca --slot 1 --key 'ca-*' --allow use,create",
@@ -268,7 +268,7 @@ public final class ApplicationCommands {
 
         @Override
         public Integer call() throws CliException {
-            Grant grant = options.grant(client(), Set.of(Right.USE));
+            Grant grant = options.grant(client(), Right.USE);
             return changed(
                     send(new RequestBody().put("grant", grant.text()), name),
                     "Granted to " + name + ": " + grant.describe() + ".");

@@ -39,7 +39,8 @@ final class GrantOptions extends TokenOption {
             names = "--allow",
             split = ",",
             paramLabel = "OPERATION",
-            description = "Operations: use, create, destroy, so.")
+            description =
+                    "Operations: use (or some of encrypt, decrypt, sign, verify, derive, wrap, unwrap), export, create, destroy, lifecycle, so.")
     private List<String> allow = new ArrayList<>();
 
     @Option(
@@ -63,7 +64,7 @@ final class GrantOptions extends TokenOption {
             }
             Set<Right> rights = allow.isEmpty()
                     ? byDefault.stream().filter(it -> allKeys || it != Right.SO).collect(Collectors.toSet())
-                    : allow.stream().map(Right::parse).collect(Collectors.toSet());
+                    : Right.parse(String.join(",", allow));
             return new Grant(SlotSet.of(List.of(slot(client))), keys, rights);
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));

@@ -43,7 +43,7 @@ public final class KeyEncapsulation {
      */
     public Outcome<EncapsulatedKey> encapsulate(
             Call call, SessionHandle session, OperationSpec use, Template template) {
-        return access.openKey(call, session, use.key())
+        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.ENCAPSULATE, use))
                 .flatMap(key -> ObjectRules.encapsulated(key.object().attributes(), template))
                 .map(attributes -> factory.marked(attributes, use.mechanism(), Operation.ENCAPSULATE))
                 .flatMap(attributes -> KeyTransport.wantedBytes(attributes)
@@ -78,6 +78,7 @@ public final class KeyEncapsulation {
                 .map(privateKey -> privateKey.object().attributes())
                 .flatMap(privateKey -> ObjectRules.encapsulated(privateKey, template)
                         .flatMap(attributes -> permitted(call, attributes, privateKey, use.mechanism()))
+                        .flatMap(attributes -> KeyTransport.mayReceive(access, call, session, use, attributes))
                         .map(attributes -> factory.marked(
                                 attributes, List.of(privateKey), use.mechanism(), Operation.DECAPSULATE)))
                 .flatMap(attributes -> KeyTransport.wantedBytes(attributes)

@@ -3,6 +3,8 @@ package io.craton.hsm.actors.edge.object;
 import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.RequiredRights;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -25,6 +27,7 @@ import io.craton.hsm.crypto.custody.OpenKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -55,6 +58,7 @@ public final class KeyTransport {
                 call,
                 session,
                 key,
+                _ -> Set.of(Right.EXPORT),
                 resolved -> access.states()
                         .mayLeave(call, session.slot(), resolved.object())
                         .flatMap(_ -> wrap(call, session, use, resolved)));
@@ -91,6 +95,7 @@ public final class KeyTransport {
         return renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
                 .map(unwrappingKey -> unwrappingKey.object().attributes())
                 .flatMap(unwrappingKey -> ObjectRules.unwrapped(unwrappingKey, template)
+                        .flatMap(attributes -> mayReceive(access, call, session, use, attributes))
                         .map(attributes ->
                                 factory.marked(attributes, List.of(unwrappingKey), use.mechanism(), Operation.UNWRAP))
                         .flatMap(attributes -> renamed(
@@ -110,8 +115,18 @@ public final class KeyTransport {
                                 .flatMap(value -> factory.receive(call, session, attributes, value))));
     }
 
+    /** Returns {@code received} if the grants allow the key of {@code use} to unwrap or decapsulate such a key. */
+    static Outcome<Attributes> mayReceive(
+            ObjectResolver access, Call call, SessionHandle session, OperationSpec use, Attributes received) {
+        Set<Right> rights = RequiredRights.toReceive(received, use.mechanism());
+        return rights.isEmpty()
+                ? Outcome.done(received)
+                : renamed(access.openKey(call, session, use.key(), _ -> rights), KeyTransport::ofUnwrappingKey)
+                        .map(_ -> received);
+    }
+
     public Outcome<ObjectHandle> derive(Call call, SessionHandle session, OperationSpec use, Template template) {
-        return access.openKey(call, session, use.key())
+        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
                 .flatMap(base -> others(call, session, use)
                         .flatMap(others -> use.mechanism() == Mechanism.HKDF_DATA
                                 ? deriveData(call, session, use, base, others, template)
@@ -122,7 +137,8 @@ public final class KeyTransport {
     private Outcome<List<ObjectResolver.Resolved>> others(Call call, SessionHandle session, OperationSpec use) {
         List<ObjectResolver.Resolved> others = new ArrayList<>();
         for (ObjectHandle handle : use.parameters().otherKeys()) {
-            Outcome<Outcome.Unit> added = access.openKey(call, session, handle)
+            Outcome<Outcome.Unit> added = access.openKey(
+                            call, session, handle, key -> RequiredRights.toDeriveWith(key, use.mechanism()))
                     .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
                             .flatMap(_ -> access.states()
                                     .permits(call, session.slot(), other.object(), Operation.DERIVE, use))

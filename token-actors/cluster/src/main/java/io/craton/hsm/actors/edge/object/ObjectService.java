@@ -71,20 +71,29 @@ public final class ObjectService {
         this.custodian = custodian;
     }
 
-    public Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
+    /** The attributes that are not key material. The value of a data object needs the right to export it. */
+    public Outcome<Attributes> publicAttributes(Call call, SessionHandle session, ObjectHandle handle) {
+        return facts(call, session, handle)
+                .map(object -> isData(object) && !ObjectResolver.mayExport(call, session.slot(), handle, object)
+                        ? object.toBuilder().remove(AttributeType.VALUE).build()
+                        : object);
+    }
+
+    private Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
         return access.open(call, session, handle)
                 .flatMap(resolved -> access.states().attributes(call, session.slot(), resolved.object()));
     }
 
     public Outcome<List<AttributeAnswer>> attributes(
             Call call, SessionHandle session, ObjectHandle handle, List<AttributeType> types) {
-        return registry.session(call, session)
-                .flatMap(here -> access.open(call, here, handle)
-                        .flatMap(resolved -> access.mayUse(call, here, handle, resolved.object())
-                                .flatMap(mayUse -> stateAnswer(call, session, resolved.object(), types)
-                                        .flatMap(state -> counted(call, session, handle, resolved.object(), types)
-                                                .flatMap(shown ->
-                                                        answers(resolved.object(), shown, types, mayUse, state))))));
+        return access.open(call, session, handle)
+                .map(ObjectResolver.Resolved::object)
+                .flatMap(object -> {
+                    boolean mayExport = ObjectResolver.mayExport(call, session.slot(), handle, object.attributes());
+                    return stateAnswer(call, session, object, types)
+                            .flatMap(state -> counted(call, session, handle, object, types)
+                                    .flatMap(shown -> answers(object, shown, types, mayExport, state)));
+                });
     }
 
     /** The value of CKA_VENDOR_KEY_STATE, if it is wanted. It depends on the time, so it is computed for each request. */
@@ -110,16 +119,16 @@ public final class ObjectService {
         return limits.status(call, session.slot(), handle).map(status -> status.addedTo(object.attributes()));
     }
 
-    /** @param mayUse whether the grants allow reading key material and the value of a data object */
+    /** @param mayExport whether the grants allow reading key material and the value of a data object */
     private Outcome<List<AttributeAnswer>> answers(
-            EdgeObject object, Attributes shown, List<AttributeType> types, boolean mayUse, AttributeAnswer state) {
+            EdgeObject object, Attributes shown, List<AttributeType> types, boolean mayExport, AttributeAnswer state) {
         List<AttributeAnswer> answers = new ArrayList<>(types.size());
         for (AttributeType type : types) {
             if (type == AttributeType.VENDOR_KEY_STATE) {
                 answers.add(state);
                 continue;
             }
-            Outcome<AttributeAnswer> next = mayUse || !isContent(object.attributes(), type)
+            Outcome<AttributeAnswer> next = mayExport || !isContent(object.attributes(), type)
                     ? answer(object, shown, type)
                     : Outcome.done(new AttributeAnswer.Sensitive());
             switch (next) {
@@ -134,8 +143,11 @@ public final class ObjectService {
     }
 
     private static boolean isContent(Attributes object, AttributeType type) {
-        return ObjectRules.reading(object, type) == Reading.MATERIAL
-                || (type == AttributeType.VALUE && object.objectClass().equals(Optional.of(ObjectClass.DATA)));
+        return ObjectRules.reading(object, type) == Reading.MATERIAL || (type == AttributeType.VALUE && isData(object));
+    }
+
+    private static boolean isData(Attributes object) {
+        return object.objectClass().equals(Optional.of(ObjectClass.DATA));
     }
 
     private static void close(AttributeAnswer unsent) {

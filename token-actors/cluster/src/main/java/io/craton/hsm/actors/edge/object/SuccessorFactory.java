@@ -5,6 +5,7 @@ import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -60,7 +61,7 @@ public final class SuccessorFactory {
     /** The private or secret key comes first. */
     Outcome<List<NewObject>> generate(SlotId slot, Successor plan, long deadlineNanos) {
         return dispatcher.onCallerThread(
-                new Call(ROTATION, 1, 1, deadlineNanos, 0),
+                new Call(Principal.NODE, ROTATION, 1, 1, deadlineNanos, 0),
                 plan.mechanism().pace(plan.isPair() ? Operation.GENERATE_KEY_PAIR : Operation.GENERATE),
                 () -> plan.isPair() ? pair(slot, plan) : secret(slot, plan));
     }

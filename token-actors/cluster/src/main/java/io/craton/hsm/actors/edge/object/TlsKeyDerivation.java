@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.TlsKeys;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -59,15 +60,20 @@ public final class TlsKeyDerivation {
     }
 
     private Outcome<TlsKeys> master(Call call, SessionHandle session, OperationSpec use, Template template) {
-        return access.openKey(call, session, use.key())
+        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
                 .flatMap(premaster -> transport
                         .derive(call, session, use, template)
-                        .flatMap(master -> version(premaster).map(version -> new TlsKeys(List.of(master), version))));
+                        .flatMap(master -> version(call, session, use.key(), premaster)
+                                .map(version -> new TlsKeys(List.of(master), version))));
     }
 
     /** Any key of 48 bytes can be passed as a premaster secret, so one that cannot be read always has TLS 1.2. */
-    private Outcome<byte[]> version(ObjectResolver.Resolved premaster) {
-        if (!premaster.object().isReadable() || !access.mayUseValue(premaster.object())) {
+    private Outcome<byte[]> version(
+            Call call, SessionHandle session, ObjectHandle handle, ObjectResolver.Resolved premaster) {
+        if (!premaster.object().isReadable()
+                || !access.mayUseValue(premaster.object())
+                || !ObjectResolver.mayExport(
+                        call, session.slot(), handle, premaster.object().attributes())) {
             return Outcome.done(new byte[] {3, 3});
         }
         try (KeyMaterial material = premaster.object().material().orElseThrow()) {
@@ -91,7 +97,7 @@ public final class TlsKeyDerivation {
             OperationSpec use,
             MechanismParameters.TlsKeys lengths,
             Template template) {
-        return access.openKey(call, session, use.key())
+        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
                 .flatMap(master -> ObjectRules.tlsKeys(master.object().attributes(), template, lengths))
                 .flatMap(attributes -> data.withKey(
                                 call,

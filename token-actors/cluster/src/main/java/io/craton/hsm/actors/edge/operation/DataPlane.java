@@ -162,6 +162,7 @@ public final class DataPlane {
                 call,
                 session,
                 use.key(),
+                ObjectResolver.Purpose.of(operation, use),
                 resolved -> allowed(resolved, operation, use)
                         .flatMap(_ -> access.states().permits(call, session.slot(), resolved.object(), operation, use))
                         .flatMap(_ -> budget.spend(call, session.slot(), resolved.object(), operation, use.mechanism()))
@@ -310,7 +311,7 @@ public final class DataPlane {
         return session.operation(number)
                 // Any other operation would reveal the value.
                 .filter(begun -> begun.operation() == Operation.DIGEST)
-                .map(begun -> access.openKey(call, session, key)
+                .map(begun -> access.openKey(call, session, key, begun.purpose())
                         .flatMap(resolved ->
                                 digestKey(call, session, number, begun, new ActiveOperation.KeyInUse(key, resolved))))
                 .orElseGet(() -> Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
@@ -366,7 +367,7 @@ public final class DataPlane {
     private Outcome<Outcome.Unit> checkKeys(Call call, EdgeSession session, ActiveOperation operation) {
         Outcome<Outcome.Unit> outcome = Outcome.OK;
         for (ActiveOperation.KeyInUse key : operation.keys()) {
-            outcome = outcome.flatMap(_ -> checkKeys(call, session, key))
+            outcome = outcome.flatMap(_ -> checkKey(call, session, operation, key))
                     .flatMap(_ -> checkState(call, session, operation, key));
         }
         return outcome;
@@ -376,11 +377,12 @@ public final class DataPlane {
      * Checks that the operation's key may still be used, renewing an expired lease. If the key exists but was dropped
      * on this node meanwhile, returns OPERATION_NOT_INITIALIZED, and the client library restarts the operation.
      */
-    private Outcome<Outcome.Unit> checkKeys(Call call, EdgeSession session, ActiveOperation.KeyInUse key) {
+    private Outcome<Outcome.Unit> checkKey(
+            Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
         if (key.resolved().isValid() && !isRestricted(call, session)) {
             return Outcome.OK;
         }
-        return access.openKey(call, session, key.handle())
+        return access.openKey(call, session, key.handle(), operation.purpose())
                 .flatMap(_ -> key.resolved().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
     }
 

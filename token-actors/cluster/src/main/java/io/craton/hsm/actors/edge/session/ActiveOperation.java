@@ -70,6 +70,10 @@ public record ActiveOperation(
         }
     }
 
+    public ObjectResolver.Purpose purpose() {
+        return ObjectResolver.Purpose.of(operation, use);
+    }
+
     /** The same operation with one more key. */
     public ActiveOperation with(KeyInUse key) {
         return new ActiveOperation(

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.RelatedObjects;
+import io.craton.hsm.core.access.RequiredRights;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -55,19 +57,36 @@ public final class GrantChecks {
     Outcome<Boolean> isVisible(Call call, EdgeSession session, Attributes object) {
         return call.access().policy().selects(slot(session), object)
                 ? Outcome.done(true)
-                : mayUse(call, session, object);
+                : hasOneOf(call, session, Right.USE, object);
     }
 
-    /** Whether the application may use the object. An object that a grant selects needs no request. */
-    Outcome<Boolean> mayUse(Call call, EdgeSession session, Attributes object) {
+    /** Refuses with {@code fault} unless each of the rights is granted on a token object. */
+    Outcome<Unit> requireAll(Call call, EdgeSession session, Set<Right> rights, Attributes object, Fault fault) {
+        for (Right right : rights) {
+            if (call.access().policy().permits(right, slot(session), object)) {
+                continue;
+            }
+            Denial reason = right == Right.EXPORT ? Denial.EXPORT_NOT_GRANTED : Denial.USE_NOT_GRANTED;
+            Outcome<Unit> related = hasOneOf(call, session, Set.of(right), object)
+                    .flatMap(has -> has ? Outcome.OK : call.access().deny(reason, fault));
+            if (!related.isDone()) {
+                return related;
+            }
+        }
+        return Outcome.OK;
+    }
+
+    /** A public key or certificate has the rights of its key. An object that a grant selects needs no request. */
+    private Outcome<Boolean> hasOneOf(Call call, EdgeSession session, Set<Right> rights, Attributes object) {
         AccessPolicy policy = call.access().policy();
         SlotId slot = slot(session);
-        if (policy.permits(Right.USE, slot, object) || RelatedObjects.isGrantedIssuer(policy, slot, object)) {
+        if (policy.permitsOneOf(rights, slot, object) || RelatedObjects.isGrantedIssuer(policy, slot, object)) {
             return Outcome.done(true);
         }
-        Outcome<Boolean> related = isRelated(call, session, Right.USE, object);
+        Outcome<Boolean> related = isRelated(call, session, rights, object);
         return related.equals(Outcome.refused(Fault.NO_MAJORITY))
-                ? replica.of(call, slot).map(all -> RelatedObjects.comesWithUsableKey(policy, slot, object, among(all)))
+                ? replica.of(call, slot)
+                        .map(all -> RelatedObjects.comesWithKey(policy, rights, slot, object, among(all)))
                 : related;
     }
 
@@ -76,12 +95,12 @@ public final class GrantChecks {
         return wanted -> replica.values().stream().map(EdgeObject::attributes).filter(other -> other.matches(wanted));
     }
 
-    private Outcome<Boolean> isRelated(Call call, EdgeSession session, Right right, Attributes object) {
+    private Outcome<Boolean> isRelated(Call call, EdgeSession session, Set<Right> rights, Attributes object) {
         return RelatedObjects.search(object)
                 .map(wanted -> search.find(call, session, wanted, FoundObjects.START, RelatedObjects.MAX_WITH_SAME_ID)
                         .flatMap(handles -> read(call, session, handles))
                         .map(sameId ->
-                                RelatedObjects.hasGrantedKey(call.access().policy(), right, slot(session), sameId)))
+                                RelatedObjects.hasGrantedKey(call.access().policy(), rights, slot(session), sameId)))
                 .orElseGet(() -> Outcome.done(false));
     }
 
@@ -145,20 +164,21 @@ public final class GrantChecks {
         if (!original.flag(AttributeType.TOKEN)) {
             return Outcome.OK;
         }
-        if (!mayCopyFreely(original) && !call.access().policy().permits(Right.CREATE, slot(session), original)) {
-            return call.access().deny(Denial.CREATE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+        if (original.objectClass().filter(ObjectClass::holdsKeyMaterial).isPresent()) {
+            return require(call, slot(session), Right.CREATE, original, Denial.CREATE_NOT_GRANTED)
+                    .flatMap(_ -> requireAll(
+                            call, session, RequiredRights.toCopy(original), original, Fault.ACTION_PROHIBITED));
         }
-        return mayUse(call, session, original)
+        if (original.objectClass().equals(Optional.of(ObjectClass.DATA))) {
+            return require(call, slot(session), Right.EXPORT, original, Denial.EXPORT_NOT_GRANTED);
+        }
+        return hasOneOf(call, session, Right.USE, original)
                 .flatMap(may -> may ? Outcome.OK : call.access().deny(Denial.USE_NOT_GRANTED, Fault.ACTION_PROHIBITED));
-    }
-
-    private static boolean mayCopyFreely(Attributes object) {
-        return object.objectClass().filter(ObjectClass::holdsKeyMaterial).isEmpty();
     }
 
     /**
      * A change can take a key from its users like a destruction, and give it to others like a creation. It must not
-     * make a key usable that the application could not use before, not even together with a concurrent change.
+     * give the application a right that it did not have on the object, not even together with a concurrent change.
      */
     public Outcome<Unit> checkChange(Call call, EdgeSession session, Attributes before, Attributes after) {
         AccessPolicy policy = call.access().policy();
@@ -166,10 +186,23 @@ public final class GrantChecks {
         boolean isGranted = policy.permits(Right.DESTROY, slot, before)
                 && policy.permits(Right.CREATE, slot, before)
                 && policy.permits(Right.CREATE, slot, after)
-                && (policy.permits(Right.USE, slot, before) || !policy.bringsCloserTo(Right.USE, slot, before, after));
-        return isGranted
-                ? checkNames(call, session, before, after)
-                : call.access().deny(Denial.CHANGE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+                && Stream.of(Right.values())
+                        .allMatch(right -> policy.permits(right, slot, before)
+                                || !policy.bringsCloserTo(right, slot, before, after));
+        if (!isGranted) {
+            return call.access().deny(Denial.CHANGE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+        }
+        Outcome<Unit> dates = changesDates(before, after)
+                ? require(call, slot, Right.LIFECYCLE, before, Denial.LIFECYCLE_NOT_GRANTED)
+                : Outcome.OK;
+        return dates.flatMap(_ -> checkNames(call, session, before, after));
+    }
+
+    /** The dates of a key decide its state. */
+    private static boolean changesDates(Attributes before, Attributes after) {
+        return before.objectClass().filter(ObjectClass::isKey).isPresent()
+                && Stream.of(AttributeType.START_DATE, AttributeType.END_DATE)
+                        .anyMatch(date -> !before.get(date).equals(after.get(date)));
     }
 
     public static Outcome<Unit> require(Call call, SlotId slot, Right right, Attributes object, Denial reason) {
@@ -211,7 +244,7 @@ public final class GrantChecks {
     private Outcome<Boolean> areOwn(Call call, EdgeSession session, List<Attributes> objects) {
         for (Attributes object : objects) {
             if (!call.access().policy().permits(Right.CREATE, slot(session), object)) {
-                Outcome<Boolean> related = isRelated(call, session, Right.CREATE, object);
+                Outcome<Boolean> related = isRelated(call, session, Set.of(Right.CREATE), object);
                 if (!related.equals(Outcome.done(true))) {
                     return related;
                 }

@@ -4,15 +4,20 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.RequiredRights;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +33,16 @@ public final class ObjectResolver {
 
         /** Whether a result computed with the object may be returned now. */
         boolean isValid();
+    }
+
+    /** What a key is opened for. There is no way to open a key without one. */
+    public interface Purpose {
+        /** The rights that the caller needs if this is a token key. */
+        Set<Right> rights(Attributes key);
+
+        static Purpose of(Operation operation, OperationSpec use) {
+            return key -> RequiredRights.toUse(key, operation, use.mechanism(), use.parameters());
+        }
     }
 
     private record ResolvedTokenObject(EdgeObject object, EdgeToken token, EdgeSession session) implements Resolved {
@@ -147,32 +162,37 @@ public final class ObjectResolver {
                 : call.access().deny(Denial.OBJECT_NOT_GRANTED, Fault.OBJECT_HANDLE_INVALID);
     }
 
-    /** Whether the application's grants allow using an object that it has opened, or reading its secret values. */
-    public Outcome<Boolean> mayUse(Call call, EdgeSession session, ObjectHandle handle, EdgeObject object) {
-        return handle.isSessionObject() || handle.isBuiltIn()
-                ? Outcome.done(true)
-                : grants.mayUse(call, session, object.attributes());
+    /** Whether the grants allow reading the secret values of an object that the caller has opened. */
+    public static boolean mayExport(Call call, SlotId slot, ObjectHandle handle, Attributes object) {
+        return !needsGrant(handle) || call.access().policy().permits(Right.EXPORT, slot, object);
+    }
+
+    /** Whether grants apply to the object. Session objects belong to the caller. */
+    private static boolean needsGrant(ObjectHandle handle) {
+        return !handle.isSessionObject() && !handle.isBuiltIn();
     }
 
     /**
      * Like {@link #open}, for a key that is about to be used. An unknown handle gives KEY_HANDLE_INVALID (PKCS#11 3.2,
      * section 5.1.6), and a key that approved mode or the grants do not allow gives KEY_FUNCTION_NOT_PERMITTED.
      */
-    public Outcome<Resolved> openKey(Call call, SessionHandle session, ObjectHandle handle) {
+    public Outcome<Resolved> openKey(Call call, SessionHandle session, ObjectHandle handle, Purpose purpose) {
         return switch (registry.session(call, session)) {
             case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
-            case Outcome.Done<EdgeSession>(EdgeSession here) -> openKey(call, here, handle);
+            case Outcome.Done<EdgeSession>(EdgeSession here) -> openKey(call, here, handle, purpose);
         };
     }
 
-    public Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle) {
+    public Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle, Purpose purpose) {
         Outcome<Resolved> opened = withOriginals(call, session, asKey(open(call, session, handle)));
-        if (call.access().policy().isUnrestricted(session.handle().slot())) {
+        if (!needsGrant(handle)
+                || call.access().policy().isUnrestricted(session.handle().slot())) {
             return opened;
         }
-        return opened.flatMap(resolved -> mayUse(call, session, handle, resolved.object()))
-                .flatMap(may ->
-                        may ? opened : call.access().deny(Denial.USE_NOT_GRANTED, Fault.KEY_FUNCTION_NOT_PERMITTED));
+        return opened.map(resolved -> resolved.object().attributes())
+                .flatMap(key ->
+                        grants.requireAll(call, session, purpose.rights(key), key, Fault.KEY_FUNCTION_NOT_PERMITTED))
+                .flatMap(_ -> opened);
     }
 
     /**
@@ -180,9 +200,13 @@ public final class ObjectResolver {
      * result is discarded and the key is requested again.
      */
     public <T> Outcome<T> withKey(
-            Call call, SessionHandle session, ObjectHandle handle, Function<Resolved, Outcome<T>> work) {
+            Call call,
+            SessionHandle session,
+            ObjectHandle handle,
+            Purpose purpose,
+            Function<Resolved, Outcome<T>> work) {
         while (true) {
-            switch (openKey(call, session, handle)) {
+            switch (openKey(call, session, handle, purpose)) {
                 case Outcome.Refused<Resolved>(Fault fault) -> {
                     return Outcome.refused(fault);
                 }

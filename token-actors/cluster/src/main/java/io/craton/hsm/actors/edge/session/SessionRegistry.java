@@ -95,8 +95,7 @@ public final class SessionRegistry {
 
     /** A client that gets no answer by its deadline moves again, and all copies here would be stale. */
     private static Call inGoodTime(Call call) {
-        long deadlineNanos = call.deadlineNanos() - call.remainingNanos() / 4;
-        return new Call(call.application(), call.sequence(), call.oldestUnanswered(), deadlineNanos, call.moves());
+        return call.until(call.deadlineNanos() - call.remainingNanos() / 4);
     }
 
     /** A takeover reads the journal behind a barrier. After one, the replica is recent enough to read the others. */

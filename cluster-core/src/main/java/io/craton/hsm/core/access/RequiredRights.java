@@ -1,0 +1,79 @@
+package io.craton.hsm.core.access;
+
+import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * The rights that a call needs on a token key. A call that gives the result of another operation needs the right for
+ * that operation too, so that no right is a way around another (docs/concepts/access.md).
+ */
+public final class RequiredRights {
+    private RequiredRights() {}
+
+    /** For the key of an operation. With {@link Operation#DIGEST}, for a key whose value is digested. */
+    public static Set<Right> toUse(
+            Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
+        Set<Right> rights = EnumSet.of(Right.of(operation));
+        mechanism.alsoDoes(operation, parameters).ifPresent(other -> rights.add(Right.of(other)));
+        if (mechanism == Mechanism.RSA_X_509 && (rights.contains(Right.SIGN) || rights.contains(Right.UNWRAP))) {
+            // Without padding, all operations with the private key are the same function.
+            rights.addAll(Set.of(Right.SIGN, Right.DECRYPT));
+        }
+        if (operation == Operation.DIGEST) {
+            rights.addAll(toExpose(key));
+        } else if (operation == Operation.DERIVE) {
+            rights.addAll(toDeriveFrom(key, mechanism));
+        }
+        return rights;
+    }
+
+    private static Set<Right> toDeriveFrom(Attributes key, Mechanism mechanism) {
+        Algorithm algorithm = mechanism.algorithm();
+        if (algorithm.containsBaseKey()) {
+            return toCopy(key);
+        }
+        if (algorithm == Algorithm.AES_ECB_DATA || algorithm == Algorithm.AES_CBC_DATA) {
+            return Set.of(Right.ENCRYPT);
+        }
+        return algorithm == Algorithm.HASHED_KEY ? toExpose(key) : Set.of();
+    }
+
+    /** For a key that the parameters of a derivation name as further input. */
+    public static Set<Right> toDeriveWith(Attributes key, Mechanism mechanism) {
+        Set<Right> rights = EnumSet.of(Right.DERIVE);
+        rights.addAll(mechanism.algorithm().containsBaseKey() ? toCopy(key) : toExpose(key));
+        return rights;
+    }
+
+    /** The key rules keep digests and derivations from revealing a key only if its value cannot be read. */
+    private static Set<Right> toExpose(Attributes key) {
+        return key.flag(AttributeType.EXTRACTABLE) && !key.flag(AttributeType.SENSITIVE)
+                ? Set.of(Right.EXPORT)
+                : Set.of();
+    }
+
+    /** For a private or secret key. A copy in a session needs no grants, and its uses can be changed. */
+    public static Set<Right> toCopy(Attributes key) {
+        Set<Right> rights = EnumSet.copyOf(Right.USE);
+        if (key.flag(AttributeType.EXTRACTABLE)) {
+            rights.add(Right.EXPORT);
+        }
+        return rights;
+    }
+
+    /**
+     * For the key that unwraps or decapsulates {@code received}, in addition to {@link #toUse}. If the new key can be
+     * extracted, unwrapping is decryption.
+     */
+    public static Set<Right> toReceive(Attributes received, Mechanism mechanism) {
+        return mechanism.does(Operation.UNWRAP) && received.flag(AttributeType.EXTRACTABLE)
+                ? Set.of(Right.DECRYPT)
+                : Set.of();
+    }
+}
