@@ -489,6 +489,27 @@ public enum AdminOperation {
             "/api/v1/token-sessions/{token-session}/keys/{key}",
             MANAGE_OBJECTS,
             "Show a key with its public key, certificates, statistics and users"),
+    KEY_DESTROY(
+            "key.destroy",
+            DELETE,
+            "/api/v1/token-sessions/{token-session}/keys/{key}",
+            MANAGE_OBJECTS,
+            "Destroy one or all versions of a key, with their public keys and certificates",
+            Trait.APPROVAL),
+    KEY_DELETION_SET(
+            "key.schedule-deletion",
+            PUT,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/deletion",
+            MANAGE_OBJECTS,
+            "Destroy all versions of a key after a waiting period",
+            Trait.APPROVAL),
+    KEY_DELETION_CANCEL(
+            "key.cancel-deletion",
+            DELETE,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/deletion",
+            MANAGE_OBJECTS,
+            "Cancel the scheduled deletion of a key",
+            Trait.APPROVAL),
     KEY_LIMIT_SHOW(
             "key-limit.show",
             GET,

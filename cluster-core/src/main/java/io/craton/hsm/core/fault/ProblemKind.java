@@ -1,42 +1,38 @@
 package io.craton.hsm.core.fault;
 
-/** The kinds of API error. The name, in lower case with hyphens, is the last part of the problem type (RFC 9457). */
+/** Why a request fails. Each protocol maps these kinds to its own error codes. */
 public enum ProblemKind {
-    MALFORMED_REQUEST(400, "Malformed request"),
-    NOT_SIGNED_IN(401, "Not signed in"),
-    CODE_NEEDED(401, "One-time code required"),
-    CROSS_ORIGIN(403, "Cross-origin request refused"),
-    NOT_ALLOWED(403, "Permission denied"),
-    NOT_FOUND(404, "Not found"),
-    METHOD_NOT_ALLOWED(405, "Method not allowed"),
-    CONFLICT(409, "Not possible in the current state"),
-    TOO_LARGE(413, "The request is too large"),
-    WRONG_CONTENT_TYPE(415, "Unsupported content type"),
-    KEY_REUSED(422, "The idempotency key belongs to another request"),
-    REFUSED(422, "Refused by the token"),
-    PASSWORD_NEEDED(422, "Password required"),
-    WRONG_PIN(422, "Incorrect PIN"),
-    WRONG_SECRET(422, "Incorrect passphrase or share"),
-    PIN_LOCKED(423, "The PIN is locked"),
-    TOO_MANY_REQUESTS(429, "Too many requests"),
-    TOO_MANY_ATTEMPTS(429, "Too many attempts"),
-    DEFECT(500, "Internal error"),
-    UNAVAILABLE(503, "Service unavailable"),
-    OUTCOME_UNKNOWN(503, "Outcome unknown"),
-    STORAGE_FAILED(503, "Storage failure"),
-    SEALED(503, "The node is sealed"),
-    FULL(507, "Limit reached");
+    MALFORMED_REQUEST("Malformed request"),
+    NOT_SIGNED_IN("Not signed in"),
+    CODE_NEEDED("One-time code required"),
+    CROSS_ORIGIN("Cross-origin request refused"),
+    NOT_ALLOWED("Permission denied"),
+    NOT_FOUND("Not found"),
+    METHOD_NOT_ALLOWED("Method not allowed"),
+    CONFLICT("Not possible in the current state"),
+    AMBIGUOUS_NAME("Several keys have this name"),
+    NAME_TAKEN("The name is taken"),
+    TOO_LARGE("The request is too large"),
+    WRONG_CONTENT_TYPE("Unsupported content type"),
+    KEY_REUSED("The idempotency key belongs to another request"),
+    REFUSED("Refused by the token"),
+    PASSWORD_NEEDED("Password required"),
+    WRONG_PIN("Incorrect PIN"),
+    WRONG_SECRET("Incorrect passphrase or share"),
+    PIN_LOCKED("The PIN is locked"),
+    TOO_MANY_REQUESTS("Too many requests"),
+    TOO_MANY_ATTEMPTS("Too many attempts"),
+    DEFECT("Internal error"),
+    UNAVAILABLE("Service unavailable"),
+    OUTCOME_UNKNOWN("Outcome unknown"),
+    STORAGE_FAILED("Storage failure"),
+    SEALED("The node is sealed"),
+    FULL("Limit reached");
 
-    private final int status;
     private final String title;
 
-    ProblemKind(int status, String title) {
-        this.status = status;
+    ProblemKind(String title) {
         this.title = title;
-    }
-
-    public int status() {
-        return status;
     }
 
     public String title() {

@@ -69,7 +69,8 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
         return mechanism.does(Operation.GENERATE_KEY_PAIR);
     }
 
-    private static Optional<Mechanism> generatorOf(KeyType type) {
+    /** The mechanism that generates keys of a type without parameters. */
+    public static Optional<Mechanism> generatorOf(KeyType type) {
         return Stream.of(Mechanism.values())
                 .filter(it -> it.does(type.isSecret() ? Operation.GENERATE : Operation.GENERATE_KEY_PAIR))
                 .filter(it -> it.parameters() == MechanismParameters.Kind.NONE

@@ -8,6 +8,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -120,10 +121,11 @@ final class ClusterOperations {
     private static RuntimeException exception(Reply.Refused refused) {
         String message = refused.detail() + " (request " + refused.requestId() + ")";
         int status = refused.status();
-        if (status == ProblemKind.NOT_ALLOWED.status()) {
+        if (status == Problem.status(ProblemKind.NOT_ALLOWED)) {
             return new SecurityException(message);
         }
-        return status == ProblemKind.MALFORMED_REQUEST.status() || status == ProblemKind.NOT_FOUND.status()
+        return status == Problem.status(ProblemKind.MALFORMED_REQUEST)
+                        || status == Problem.status(ProblemKind.NOT_FOUND)
                 ? new IllegalArgumentException(message)
                 : new IllegalStateException(message);
     }

@@ -2,6 +2,8 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Endpoint;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -26,6 +28,26 @@ public record Route<Q extends Record, R>(
         Handler<Q, R> handler,
         int status,
         @Nullable Handler<Q, ChangeSummary> describer) {
+    /** A thrown {@link Refusal} becomes a result here, so that approvals and the audit log see it as any refusal. */
+    public Route {
+        handler = catching(handler);
+        describer = describer == null ? null : catching(describer);
+    }
+
+    private static <Q, T> Handler<Q, T> catching(Handler<Q, T> handler) {
+        return call -> RouteResult.caught(() -> handler.handle(call));
+    }
+
+    /** A route whose handler returns the response, with status 200, or throws a {@link Refusal}. */
+    public static <Q extends Record, R extends Record> Route<Q, R> of(
+            Endpoint<Q, R> endpoint, Function<ApiCall<Q>, R> handler) {
+        return new Route<>(
+                endpoint.operation(),
+                endpoint.request(),
+                endpoint.response(),
+                call -> RouteResult.of(handler.apply(call)));
+    }
+
     /** A route that responds with status 200. */
     public Route(AdminOperation operation, Class<Q> request, Class<R> response, Handler<Q, R> handler) {
         this(operation, request, response, handler, 200);
@@ -85,7 +107,7 @@ public record Route<Q extends Record, R>(
 
     @FunctionalInterface
     public interface Handler<Q, R> {
-        /** Blocks at most until the call's deadline. */
+        /** Blocks at most until the call's deadline. May throw a {@link Refusal}. */
         RouteResult<R> handle(ApiCall<Q> call);
     }
 
@@ -100,6 +122,11 @@ public record Route<Q extends Record, R>(
      */
     public Route<Q, R> describedBy(Handler<Q, ChangeSummary> next) {
         return new Route<>(operation, access, request, response, handler, status, next);
+    }
+
+    /** As {@link #describedBy}, for a describer that returns the summary or throws a {@link Refusal}. */
+    public Route<Q, R> summarizedBy(Function<ApiCall<Q>, ChangeSummary> summary) {
+        return describedBy(call -> RouteResult.of(summary.apply(call)));
     }
 
     /** As {@link #describedBy}, for a description that follows from the request alone. */

@@ -4,8 +4,10 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The result of a route's handler. */
 public sealed interface RouteResult<R> {
@@ -35,6 +37,29 @@ public sealed interface RouteResult<R> {
             case WithStatus<R> _, Pending<R> _, Approved<R> _ ->
                 throw new IllegalStateException("not the result of a step");
         };
+    }
+
+    /** Returns the value of a step that returns a value or a refusal, or throws the {@link Refusal}. */
+    default R orThrow() {
+        return switch (this) {
+            case Value<R>(R value) -> value;
+            case Refused<R>(Problem problem) ->
+                throw new Refusal(
+                        ProblemKind.valueOf(problem.kind()),
+                        problem.fault() == null ? null : Fault.valueOf(problem.fault()),
+                        problem.detail());
+            case WithStatus<R> _, Pending<R> _, Approved<R> _ ->
+                throw new IllegalStateException("not the result of a step");
+        };
+    }
+
+    /** Runs a step that may throw a {@link Refusal}. */
+    static <R> RouteResult<R> caught(Supplier<RouteResult<R>> step) {
+        try {
+            return step.get();
+        } catch (Refusal refusal) {
+            return new Refused<>(Problem.of(refusal));
+        }
     }
 
     static <R> RouteResult<R> of(R value) {

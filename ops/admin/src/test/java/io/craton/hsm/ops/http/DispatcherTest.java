@@ -20,6 +20,7 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
@@ -66,6 +67,9 @@ class DispatcherTest {
                             "a1",
                             List.of(new OperatorId("ldap", "bob")));
                 }
+                if (call.request().name().equals("thrown")) {
+                    throw Refusal.of(Fault.PIN_LOCKED);
+                }
                 if (call.request().name().equals("defect")) {
                     throw new IllegalStateException("secret detail");
                 }
@@ -107,6 +111,13 @@ class DispatcherTest {
             assertThat(entry.actor()).isInstanceOf(Actor.Person.class);
             assertThat(entry.request()).matches("[0-9a-f]{16}");
         });
+    }
+
+    @Test
+    void answersAndAuditsAThrownRefusalLikeAReturnedOne() throws IOException {
+        assertProblem(post("{\"name\":\"thrown\",\"pin\":\"1234\"}"), 423, "pin-locked");
+
+        assertThat(trail.entries).extracting(AuditEntry::result).containsExactly("PIN_LOCKED");
     }
 
     @Test

@@ -229,7 +229,7 @@ public final class ApprovalGate {
                 route.handler().handle(call.approvedAs(summary, stored.request().needed()));
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))) {
             approvals.finish(stored, call.requestId(), true);
-        } else if (problem.status() < ProblemKind.DEFECT.status()) {
+        } else if (problem.status() < Problem.status(ProblemKind.DEFECT)) {
             approvals.finish(stored, call.requestId(), false);
         }
         return new RouteResult.Approved<>(

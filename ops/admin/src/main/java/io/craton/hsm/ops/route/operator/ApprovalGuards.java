@@ -20,6 +20,8 @@ import static io.craton.hsm.core.admin.AdminOperation.KEY_ACTIVATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_COMPROMISE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_CSR;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DEACTIVATE;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_DELETION_SET;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_DESTROY;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_EXPORT;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_GENERATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_IMPORT;
@@ -96,7 +98,7 @@ final class ApprovalGuards {
 
     /** Each of these can destroy a key, which also ends its use. */
     private static final List<AdminOperation> DESTRUCTION =
-            List.of(OBJECT_DESTROY, KEY_SUSPEND, KEY_DEACTIVATE, KEY_COMPROMISE);
+            List.of(OBJECT_DESTROY, KEY_DESTROY, KEY_DELETION_SET, KEY_SUSPEND, KEY_DEACTIVATE, KEY_COMPROMISE);
 
     /** They destroy or expose keys without the secret that protects them. */
     private static final List<Guard> NEVER_ALONE = List.of(
@@ -146,6 +148,8 @@ final class ApprovalGuards {
             like(APPLICATION_UNGRANT, APPLICATION_REVOKE),
             like(APPLICATION_REVOKE, APPLICATION_UNGRANT, APPLICATION_EVICT, SESSION_CLOSE),
             like(OBJECT_DESTROY, DESTRUCTION),
+            like(KEY_DESTROY, DESTRUCTION),
+            like(KEY_DELETION_SET, DESTRUCTION),
             like(MIGRATION_START, KEY_IMPORT, KEY_GENERATE),
             like(KEY_IMPORT, KEY_GENERATE),
             like(KEY_DEACTIVATE, KEY_SUSPEND, KEY_COMPROMISE),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.route.Problem;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,8 @@ class ApiErrorsTest {
             case UNAVAILABLE, OUTCOME_UNKNOWN, STORAGE_FAILED, SEALED -> ExitCode.UNAVAILABLE;
             case NOT_FOUND,
                     CONFLICT,
+                    AMBIGUOUS_NAME,
+                    NAME_TAKEN,
                     KEY_REUSED,
                     REFUSED,
                     PASSWORD_NEEDED,
@@ -37,7 +40,7 @@ class ApiErrorsTest {
         JsonNode problem = JSON.readTree(
                 "{\"type\":\"urn:craton-hsm:problem:" + type + "\",\"title\":\"t\",\"detail\":\"what is wrong.\"}");
 
-        CliException refused = ApiErrors.of(kind.status(), problem);
+        CliException refused = ApiErrors.of(Problem.status(kind), problem);
 
         assertThat(refused.exitCode()).isEqualTo(expected);
         assertThat(refused).hasMessageStartingWith("what is wrong.");

@@ -296,6 +296,8 @@ class OperatorSettingsTest {
                 .isEqualTo(2);
         assertThat(List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_DESTROY))
                 .allMatch(operation -> needed("object.destroy", operation, any) == 2);
+        assertThat(List.of(AdminOperation.KEY_DESTROY, AdminOperation.KEY_DELETION_SET))
+                .allMatch(operation -> needed("object.destroy", operation, any) == 2);
         assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any))
                 .isEqualTo(2);
         assertThat(needed("node.drain", AdminOperation.CLUSTER_KEY_PROTECT, any))

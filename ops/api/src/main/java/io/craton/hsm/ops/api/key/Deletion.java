@@ -1,0 +1,24 @@
+package io.craton.hsm.ops.api.key;
+
+import io.craton.hsm.ops.api.OnRecord;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that destroy keys and objects. */
+public interface Deletion {
+    /**
+     * Destroys the selected version of a key, with its public key and certificates.
+     *
+     * @param allVersions destroys the other versions too
+     */
+    record Destroy(@Nullable Boolean allVersions) implements OnRecord {}
+
+    /**
+     * Destroys all versions of a key after a waiting period.
+     *
+     * @param after a period, such as {@code 30d}
+     */
+    record Schedule(String after) implements OnRecord {}
+
+    /** @param with the handles of further objects to destroy, such as a key's public key, separated by commas */
+    record DestroyObjects(@Nullable String with) implements OnRecord {}
+}

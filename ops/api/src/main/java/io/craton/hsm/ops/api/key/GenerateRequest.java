@@ -1,0 +1,29 @@
+package io.craton.hsm.ops.api.key;
+
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Generates a key or key pair. Each type takes at most one of {@code bits}, {@code curve} and {@code parameters}.
+ *
+ * @param type the name of a {@link KeySpec.Family}, such as {@code ml-dsa}, or that name with its size, such as {@code
+ *     ml-dsa-87} or {@code rsa-2048}
+ * @param label the name of the key, which no other key of the token may have
+ * @param id hexadecimal; default: random
+ * @param usage {@link KeyPurpose}s, separated by commas; the default depends on the type
+ * @param extractable whether the key may be wrapped and transferred; default false
+ * @param validFrom the first day of use in UTC, as YYYY-MM-DD
+ * @param validUntil the last day of use
+ */
+public record GenerateRequest(
+        String type,
+        String label,
+        @Nullable String id,
+        @Nullable Integer bits,
+        @Nullable String curve,
+        @Nullable String usage,
+        @Nullable String parameters,
+        @Nullable Boolean extractable,
+        @Nullable String validFrom,
+        @Nullable String validUntil) {}

@@ -1,0 +1,41 @@
+package io.craton.hsm.ops.api.key;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything about one version of a key except its secret.
+ *
+ * @param token the label of its token
+ * @param stateRecord absent for a built-in object
+ * @param objects the main object first, each with all its public attributes
+ * @param protection sentences on whether the key can leave the token, and on its origin
+ * @param publicKey PEM; absent if there is none
+ * @param openSshKey the public key as a line of {@code authorized_keys}; absent if OpenSSH does not know its type
+ * @param days the last 30 days in UTC, oldest first
+ * @param recentUsers the most recent first
+ * @param permittedUsers the applications whose grants allow them to use the main object; absent while the node starts
+ * @param loss sentences on what destroying all its objects means
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record KeyDetails(
+        int slot,
+        String token,
+        KeyEntry key,
+        @Nullable KeyStateView stateRecord,
+        List<ObjectView> objects,
+        List<String> protection,
+        @Nullable String publicKey,
+        @Nullable String openSshKey,
+        List<CertificateEntry> certificates,
+        List<UsesOfDay> days,
+        List<RecentUser> recentUsers,
+        @Nullable List<String> permittedUsers,
+        String loss) {
+
+    public record UsesOfDay(String date, long uses) {}
+
+    /** @param kind {@code application} or {@code operator} */
+    public record RecentUser(String name, String kind, long uses, String lastUsedAt) {}
+}

@@ -1,0 +1,61 @@
+package io.craton.hsm.ops.api.key;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One version of a key, with its public key and certificates.
+ *
+ * @param key the handle of the main object
+ * @param kind one of {@link #KINDS}, or another class of object
+ * @param name the same in all versions
+ * @param label the name, with a suffix such as {@code .v1} unless this version is current
+ * @param id hexadecimal
+ * @param algorithm for example {@code RSA 3072}; empty for an object that is not a key
+ * @param usages what any of its objects may be used for
+ * @param state the SP 800-57 state, such as {@code pre-active}; empty for an object that is not a key
+ * @param unusable why the key cannot be used whatever its state: {@code no-usage}, {@code not-approved}, {@code
+ *     exhausted} if a usage limit is used up, or {@code blocked} after a restore
+ * @param deletionAt when the key will be destroyed with all its versions
+ * @param uses the number of successful operations with any of its objects
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record KeyEntry(
+        String key,
+        String kind,
+        String name,
+        int version,
+        String label,
+        String id,
+        @Nullable String keyType,
+        String algorithm,
+        List<String> usages,
+        String state,
+        @Nullable String unusable,
+        @Nullable String validFrom,
+        @Nullable String validUntil,
+        @Nullable String deletionAt,
+        int certificates,
+        @Nullable String createdAt,
+        @Nullable String createdBy,
+        @Nullable String lastUsedAt,
+        @Nullable String lastUsedBy,
+        long uses) {
+
+    /** The kinds that a list can be filtered by. */
+    public static final List<String> KINDS =
+            List.of("key-pair", "private-key", "public-key", "secret-key", "certificate", "data");
+
+    /** The states that a list can be filtered by: the values of {@code state} and of {@code unusable}. */
+    public static final List<String> STATES = List.of(
+            "pre-active",
+            "active",
+            "suspended",
+            "deactivated",
+            "compromised",
+            "no-usage",
+            "not-approved",
+            "exhausted",
+            "blocked");
+}

@@ -1,0 +1,54 @@
+package io.craton.hsm.ops.api.key;
+
+import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Pin;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that import and export files with keys and certificates. */
+public interface KeyFiles {
+    /**
+     * @param pem a PEM text; either this or {@code file} is required
+     * @param file a file in Base64: PEM, DER, PKCS#8, PKCS#12, JKS or JCEKS
+     * @param password of an encrypted key or a keystore
+     * @param keyPassword of the keys in a keystore; default: {@code password}
+     * @param alias imports only this entry of a keystore
+     * @param label for a file with one key; default: its alias, or the label of the key that the token already has
+     * @param id hexadecimal; default: the ID of that key, or random
+     * @param usage as for generating a key
+     * @param exportable makes the keys extractable and not sensitive
+     * @param key selects a key; the import is refused unless the file contains its public key or certificate
+     */
+    record Import(
+            @Nullable Pin pem,
+            @Nullable Pin file,
+            @Nullable Pin password,
+            @Nullable Pin keyPassword,
+            @Nullable String alias,
+            @Nullable String label,
+            @Nullable String id,
+            @Nullable String usage,
+            @Nullable Boolean exportable,
+            @Nullable String key) {}
+
+    /**
+     * @param objects the new objects; those that the token already had are left out
+     * @param entries every object of the file
+     */
+    record Imported(List<String> objects, List<ImportedEntry> entries, String words) {}
+
+    /** @param present whether the token already had the object */
+    record ImportedEntry(String objectClass, String algorithm, String label, boolean present) {}
+
+    /**
+     * @param format pem, pkcs8, pkcs12 or jks
+     * @param password encrypts the file; not needed for certificates in PEM
+     * @param certificatesOnly leaves out the private key, which then need not be exportable
+     */
+    record Export(
+            String format, @Nullable Pin password, @Nullable Boolean certificatesOnly) implements OnRecord {}
+
+    /** @param file in Base64 */
+    record Exported(String file, String words) implements NotCached {}
+}

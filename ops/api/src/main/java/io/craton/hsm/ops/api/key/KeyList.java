@@ -1,0 +1,21 @@
+package io.craton.hsm.ops.api.key;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A page of keys, with one entry for each version.
+ *
+ * @param token its label
+ * @param total the number of matching entries on all pages
+ * @param truncated whether the token has more objects than were examined
+ * @param next the cursor of the next page; absent on the last
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record KeyList(
+        String token,
+        List<KeyEntry> keys,
+        int total,
+        boolean truncated,
+        @Nullable String next) {}

@@ -1,0 +1,24 @@
+package io.craton.hsm.ops.api.key;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Filters and sorts the keys of a token.
+ *
+ * @param search part of the label, ignoring case, or a whole ID in hexadecimal
+ * @param kind one of {@link KeyEntry#KINDS}
+ * @param usage for example {@code sign}
+ * @param state one of {@link KeyEntry#STATES}
+ * @param unusedDays only keys without a recorded use in this number of days
+ * @param sort a column, with a leading minus for descending order; default {@code label}
+ */
+public record KeySearch(
+        @Nullable String search,
+        @Nullable String kind,
+        @Nullable String keyType,
+        @Nullable String usage,
+        @Nullable String state,
+        @Nullable Integer unusedDays,
+        @Nullable String sort,
+        @Nullable String cursor,
+        @Nullable Integer limit) {}

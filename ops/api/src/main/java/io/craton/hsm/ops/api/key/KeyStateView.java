@@ -1,0 +1,23 @@
+package io.craton.hsm.ops.api.key;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a token has recorded about the state of a key.
+ *
+ * @param state disregards the dates of a private object, which only the PIN reveals
+ * @param changedTo the state that an operator last gave the key; absent if none did, like the following three fields
+ * @param deactivatesAt the time of a scheduled deactivation, which may have passed
+ * @param deactivationReason the reason of that deactivation
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record KeyStateView(
+        String key,
+        String state,
+        @Nullable String changedTo,
+        @Nullable String changedAt,
+        @Nullable String changedBy,
+        @Nullable String reason,
+        @Nullable String deactivatesAt,
+        @Nullable String deactivationReason) {}

@@ -1,0 +1,11 @@
+package io.craton.hsm.ops.api.key;
+
+import io.craton.hsm.ops.api.OnRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes usage limits.
+ *
+ * @param period {@code total} or {@code day}; both if absent
+ */
+public record LimitRemoval(String operation, @Nullable String period) implements OnRecord {}

@@ -1,0 +1,40 @@
+package io.craton.hsm.ops.api.key;
+
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.Unrecorded;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that rotate keys. */
+public interface Rotations {
+    /**
+     * @param overlap how long the current version stays active; default: that of the schedule, or 7d
+     * @param stage whether the new version waits for {@code key.complete-rotation}; default: only if it could not
+     *     replace the current one yet
+     */
+    record Rotate(@Nullable String overlap, @Nullable Boolean stage) implements OnRecord {}
+
+    /** @param force even if the staged version lacks the certificate, trust, grants or limits of the current one */
+    record Complete(@Nullable String overlap, @Nullable Boolean force) implements OnRecord {}
+
+    /**
+     * @param first the time until the first rotation; default: one interval
+     * @param stage whether every new version waits for {@code key.complete-rotation}
+     */
+    record Schedule(
+            String every,
+            @Nullable String overlap,
+            @Nullable String first,
+            @Nullable Boolean stage) implements OnRecord {}
+
+    /**
+     * @param newest the handle of the newest version
+     * @param newestStage {@code staged} or {@code current}
+     */
+    record Result(
+            int slot,
+            String newest,
+            int version,
+            String newestStage,
+            @Unrecorded String words) implements ResultOnRecord {}
+}
