@@ -82,6 +82,7 @@ public final class TokenEventCodec {
             case TokenEvent.LoggedOut it ->
                 proto.setLoggedOut(LoggedOutProto.newBuilder().setCause(write(it.cause())));
             case TokenEvent.PinSet it -> proto.setPinSet(proto(it));
+            case TokenEvent.UnattendedChanged it -> proto.setUnattendedChanged(UnattendedRecords.write(it));
             case TokenEvent.PinUnlocked it ->
                 proto.setPinUnlocked(
                         PinUnlockedProto.newBuilder().setRole(write(it.role())).setBy(write(it.by())));
@@ -144,7 +145,8 @@ public final class TokenEventCodec {
         return LoggedInProto.newBuilder()
                 .setCause(write(it.cause()))
                 .setRole(write(it.role()))
-                .setLoginKey(it.loginKey().toByteString());
+                .setLoginKey(it.loginKey().toByteString())
+                .setWithoutPin(it.isWithoutPin());
     }
 
     private static LoggedInForUseProto.Builder proto(TokenEvent.LoggedInForUse it) {
@@ -200,6 +202,7 @@ public final class TokenEventCodec {
         TokenSealedAgainProto.Builder proto = TokenSealedAgainProto.newBuilder()
                 .addAllObjects(it.objects().stream().map(SharedRecords::write).toList());
         it.loginKey().ifPresent(key -> proto.setLoginKey(key.toByteString()));
+        it.unattendedKey().ifPresent(key -> proto.setUnattendedKey(key.toByteString()));
         return proto;
     }
 
@@ -217,6 +220,7 @@ public final class TokenEventCodec {
             case LOCKED_OUT -> event(proto.getLockedOut());
             case LOGGED_OUT -> event(proto.getLoggedOut());
             case PIN_SET -> event(proto.getPinSet());
+            case UNATTENDED_CHANGED -> UnattendedRecords.read(proto.getUnattendedChanged());
             case PIN_UNLOCKED -> event(proto.getPinUnlocked());
             case TOKEN_BLANKED -> event(proto.getTokenBlanked());
             case TOKEN_CONFIGURED -> event(proto.getTokenConfigured());
@@ -268,7 +272,8 @@ public final class TokenEventCodec {
 
     private static TokenEvent event(LoggedInProto it) {
         Check.known(it);
-        return new TokenEvent.LoggedIn(read(it.getCause()), read(it.getRole()), loginKey(it.getLoginKey()));
+        return new TokenEvent.LoggedIn(
+                read(it.getCause()), read(it.getRole()), loginKey(it.getLoginKey()), it.getWithoutPin());
     }
 
     private static Octets loginKey(ByteString found) {
@@ -388,7 +393,10 @@ public final class TokenEventCodec {
         Check.known(it);
         return new TokenEvent.SealedAgain(
                 SharedRecords.readAll(it.getObjectsList()),
-                it.hasLoginKey() ? Optional.of(loginKey(it.getLoginKey())) : Optional.empty());
+                it.hasLoginKey() ? Optional.of(loginKey(it.getLoginKey())) : Optional.empty(),
+                it.hasUnattendedKey()
+                        ? Optional.of(UnattendedRecords.dataKey(it.getUnattendedKey()))
+                        : Optional.empty());
     }
 
     private static TokenEvent event(EncryptionsReservedProto it) {

@@ -95,10 +95,11 @@ public final class TokenStateCodec {
                 .setMinPinBytes(identity.minPinBytes())
                 .setSoPin(write(identity.soPin()));
         identity.userPin().ifPresent(pin -> proto.setUserPin(write(pin)));
+        identity.unattended().ifPresent(it -> proto.setUnattended(UnattendedRecords.write(it)));
         return proto.build();
     }
 
-    private static PinProto write(PinRecord pin) {
+    static PinProto write(PinRecord pin) {
         PinProto.Builder proto = PinProto.newBuilder()
                 .setWrapped(SharedRecords.write(pin.wrapped()))
                 .setTries(pin.tries());
@@ -112,6 +113,7 @@ public final class TokenStateCodec {
     private static ApplicationProto write(ApplicationId id, ApplicationState application) {
         ApplicationProto.Builder proto = ApplicationProto.newBuilder()
                 .setId(SharedRecords.write(id))
+                .setWithoutPin(application.isWithoutPin())
                 .addAllNodes(application.nodes())
                 .addAllResults(SharedRecords.write(application.results()))
                 .setForgottenBelow(application.forgottenBelow());
@@ -200,10 +202,11 @@ public final class TokenStateCodec {
                 Check.text(proto.getSerial(), 1, RecordLimits.MAX_SERIAL_BYTES, "token serial"),
                 pin(proto.getSoPin()),
                 proto.hasUserPin() ? Optional.of(pin(proto.getUserPin())) : Optional.empty(),
-                (int) Check.within(0, TokenLimits.MAX_MIN_PIN_BYTES, proto.getMinPinBytes(), "minimum PIN length"));
+                (int) Check.within(0, TokenLimits.MAX_MIN_PIN_BYTES, proto.getMinPinBytes(), "minimum PIN length"),
+                proto.hasUnattended() ? Optional.of(UnattendedRecords.read(proto.getUnattended())) : Optional.empty());
     }
 
-    private static PinRecord pin(PinProto proto) {
+    static PinRecord pin(PinProto proto) {
         Check.known(proto);
         return new PinRecord(
                 SharedRecords.read(proto.getWrapped()),
@@ -218,10 +221,7 @@ public final class TokenStateCodec {
         for (OwnerTriesProto proto : protos) {
             Check.known(proto);
             previous = Check.after(
-                    previous,
-                    new OwnerId(Check.octets(proto.getOwner(), OwnerId.BYTES, OwnerId.BYTES, "owner id")),
-                    Comparator.naturalOrder(),
-                    "owners");
+                    previous, UnattendedRecords.owner(proto.getOwner()), Comparator.naturalOrder(), "owners");
             read = read.plus(previous, (int)
                     Check.within(1, TokenLimits.MAX_PIN_TRIES_OF_OWNER, proto.getTries(), "PIN tries of an owner"));
         }
@@ -250,6 +250,7 @@ public final class TokenStateCodec {
         }
         return new ApplicationState(
                 SharedRecords.readIfAny(proto.getLogin()),
+                proto.getWithoutPin(),
                 nodes,
                 sessions(proto.getSessionsList()),
                 SharedRecords.readResults(proto.getResultsList(), TokenLimits.MAX_RESULTS_PER_APPLICATION),

@@ -112,6 +112,13 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
     }
 
+    /**
+     * Logs the application in as the user of an unattended token, for code in the node that has authenticated the caller
+     * itself. No request of the wire protocol may map to this one. Refused with USER_NOT_LOGGED_IN if the token is
+     * attended. A key with CKA_ALWAYS_AUTHENTICATE still needs a PIN.
+     */
+    record LoginWithoutPin(SessionHandle session) implements HsmRequest<Unit> {}
+
     record Logout(SessionHandle session) implements HsmRequest<Unit> {}
 
     // Objects

@@ -76,6 +76,7 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
         KeyLifecycles keys = state.lifecycles();
         long records = (long) state.usage().histories().size()
                 + state.usage().users().size()
+                + state.unattended().map(it -> it.pins().size()).orElse(0)
                 + keys.states().records().size()
                 + keys.limits().keys().size()
                 + keys.rotations().versions().size();

@@ -16,6 +16,7 @@ import org.pcollections.TreePSet;
  * A process that uses the token.
  *
  * @param login the login of the whole application; PKCS#11 logs in processes, not sessions
+ * @param isWithoutPin whether the login was made without a PIN, at an unattended token
  * @param nodes the names of its residencies on nodes; the application ends with the last one
  * @param sessions its open sessions, with whether each is read-write
  * @param results the results of its latest changes, by request sequence
@@ -24,29 +25,32 @@ import org.pcollections.TreePSet;
  */
 public record ApplicationState(
         Optional<Role> login,
+        boolean isWithoutPin,
         PSortedSet<String> nodes,
         PMap<SessionHandle, Boolean> sessions,
         PSortedMap<Long, RecordedResult> results,
         long forgottenBelow,
         PSortedMap<Long, ContextLogin> contextLogins) {
     static final ApplicationState NEW = new ApplicationState(
-            Optional.empty(), TreePSet.empty(), TreePMap.empty(), TreePMap.empty(), 0, TreePMap.empty());
+            Optional.empty(), false, TreePSet.empty(), TreePMap.empty(), TreePMap.empty(), 0, TreePMap.empty());
 
-    ApplicationState withLogin(Optional<Role> role) {
-        return new ApplicationState(role, nodes, sessions, results, forgottenBelow, TreePMap.empty());
+    ApplicationState withLogin(Optional<Role> role, boolean withoutPin) {
+        return new ApplicationState(role, withoutPin, nodes, sessions, results, forgottenBelow, TreePMap.empty());
     }
 
     ApplicationState attachedTo(String node) {
-        return new ApplicationState(login, nodes.plus(node), sessions, results, forgottenBelow, contextLogins);
+        return new ApplicationState(
+                login, isWithoutPin, nodes.plus(node), sessions, results, forgottenBelow, contextLogins);
     }
 
     ApplicationState detachedFrom(String node) {
-        return new ApplicationState(login, nodes.minus(node), sessions, results, forgottenBelow, contextLogins);
+        return new ApplicationState(
+                login, isWithoutPin, nodes.minus(node), sessions, results, forgottenBelow, contextLogins);
     }
 
     ApplicationState withSession(SessionHandle session, boolean readWrite) {
         return new ApplicationState(
-                login, nodes, sessions.plus(session, readWrite), results, forgottenBelow, contextLogins);
+                login, isWithoutPin, nodes, sessions.plus(session, readWrite), results, forgottenBelow, contextLogins);
     }
 
     /** Without the session; with the last one gone the login ends too (PKCS#11 3.2, section 5.6.6). */
@@ -54,6 +58,7 @@ public record ApplicationState(
         PMap<SessionHandle, Boolean> left = sessions.minus(session);
         return new ApplicationState(
                 left.isEmpty() ? Optional.empty() : login,
+                isWithoutPin && !left.isEmpty(),
                 nodes,
                 left,
                 results,
@@ -64,7 +69,7 @@ public record ApplicationState(
 
     ApplicationState withoutSessions() {
         return new ApplicationState(
-                Optional.empty(), nodes, TreePMap.empty(), results, forgottenBelow, TreePMap.empty());
+                Optional.empty(), false, nodes, TreePMap.empty(), results, forgottenBelow, TreePMap.empty());
     }
 
     /**
@@ -90,7 +95,7 @@ public record ApplicationState(
     }
 
     private ApplicationState withContextLogins(PSortedMap<Long, ContextLogin> changed) {
-        return new ApplicationState(login, nodes, sessions, results, forgottenBelow, changed);
+        return new ApplicationState(login, isWithoutPin, nodes, sessions, results, forgottenBelow, changed);
     }
 
     /** The oldest first. */
@@ -111,7 +116,7 @@ public record ApplicationState(
             below = kept.firstKey() + 1;
             kept = kept.minus(kept.firstKey());
         }
-        return new ApplicationState(login, nodes, sessions, kept, below, contextLogins);
+        return new ApplicationState(login, isWithoutPin, nodes, sessions, kept, below, contextLogins);
     }
 
     /** Whether the result of this request, if it was ever carried out, is no longer known. */

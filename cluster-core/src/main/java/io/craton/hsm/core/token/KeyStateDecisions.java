@@ -124,7 +124,7 @@ public final class KeyStateDecisions {
     }
 
     private boolean hasHiddenObjects() {
-        return state.loginKey().isEmpty() && state.objects().values().stream().anyMatch(StoredObject::isPrivate);
+        return !state.hasDataKey() && state.objects().values().stream().anyMatch(StoredObject::isPrivate);
     }
 
     private boolean isSuspendedAfter(ObjectHandle key, long millis) {

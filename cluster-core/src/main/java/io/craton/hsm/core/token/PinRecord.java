@@ -25,6 +25,10 @@ public record PinRecord(WrappedSecret wrapped, int tries, PSortedMap<OwnerId, In
         return new PinRecord(wrapped, tries + 1, triesByOwner.plus(owner, triesOf(owner) + 1));
     }
 
+    PinRecord unlocked() {
+        return fresh(wrapped);
+    }
+
     /** The owner has given the right PIN. */
     PinRecord cleared(OwnerId owner) {
         return new PinRecord(wrapped, 0, triesByOwner.minus(owner));

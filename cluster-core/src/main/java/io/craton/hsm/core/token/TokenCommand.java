@@ -45,6 +45,18 @@ public sealed interface TokenCommand {
     /** The PIN was right: log the application in. */
     record LogIn(Cause cause, SessionHandle session, Role role, Octets loginKey) implements Requested {}
 
+    /** Logs the application in as the user. Refused with USER_NOT_LOGGED_IN unless the token is unattended. */
+    record LogInWithoutPin(Cause cause, SessionHandle session, Octets loginKey) implements Requested {}
+
+    /**
+     * An operator's change, after the user PIN was verified. Refused with ACTION_PROHIBITED if the token has another
+     * serial number or must be unattended for this change, and with DEVICE_MEMORY if it has too many application PINs.
+     */
+    record ChangeUnattended(Cause cause, String serial, UnattendedChange change) implements Requested {}
+
+    /** As {@link ChangeUnattended}, without a PIN. Idempotent. */
+    record RestrictUnattended(UnattendedChange.Restriction change, RequestId by) implements TokenCommand {}
+
     /**
      * The user PIN was correct: allows one use of a key that requires the PIN each time.
      *
@@ -104,7 +116,7 @@ public sealed interface TokenCommand {
     record EvictSession(SessionHandle session, RequestId by) implements TokenCommand {}
 
     /**
-     * An operator unlocks a PIN. Idempotent.
+     * An operator unlocks a PIN, and with the user PIN also the PINs of applications. Idempotent.
      *
      * @param by the operator's request, for auditing
      */
@@ -179,5 +191,8 @@ public sealed interface TokenCommand {
         record ForChange(SessionHandle session, Role role) implements PinUse {}
 
         record ForInitialization() implements PinUse {}
+
+        /** An operator proves the user PIN for a {@link ChangeUnattended}, without a session. */
+        record ForUnattended() implements PinUse {}
     }
 }

@@ -43,8 +43,8 @@ public sealed interface TokenEvent {
     /** The PIN was correct, so the attempt is cleared, but the operation was no longer possible. */
     record PinProved(Cause cause, Role role, Fault refusal) implements TokenEvent {}
 
-    /** A correct PIN resets its counter. */
-    record LoggedIn(Cause cause, Role role, Octets loginKey) implements TokenEvent {}
+    /** A correct PIN resets its counter. A login without a PIN does not. */
+    record LoggedIn(Cause cause, Role role, Octets loginKey, boolean isWithoutPin) implements TokenEvent {}
 
     /** As {@link LoggedIn}, for one use of a key. */
     record LoggedInForUse(Cause cause, SessionHandle session, ObjectHandle key, long use, long atMillis)
@@ -59,6 +59,9 @@ public sealed interface TokenEvent {
     record LoggedOut(Cause cause) implements TokenEvent {}
 
     record PinSet(Cause cause, Role role, WrappedSecret wrapped) implements TokenEvent {}
+
+    /** @param isAfterPin whether the request has proved its user PIN, which resets the counter and records a result */
+    record UnattendedChanged(Cause cause, UnattendedChange change, boolean isAfterPin) implements TokenEvent {}
 
     /**
      * An operator has reset the failed attempts of a PIN.
@@ -145,10 +148,12 @@ public sealed interface TokenEvent {
      * requests a snapshot.
      *
      * @param loginKey empty if it is unchanged
+     * @param unattendedKey empty if {@link Unattended#dataKey} is unchanged
      */
-    record SealedAgain(List<StoredObject> objects, Optional<Octets> loginKey) implements TokenEvent {
+    record SealedAgain(List<StoredObject> objects, Optional<Octets> loginKey, Optional<Octets> unattendedKey)
+            implements TokenEvent {
         public boolean isEmpty() {
-            return objects.isEmpty() && loginKey.isEmpty();
+            return objects.isEmpty() && loginKey.isEmpty() && unattendedKey.isEmpty();
         }
     }
 }

@@ -23,9 +23,9 @@ final class TokenEvolution {
             case TokenEvent.TokenInitialized it -> initialized(state, it);
             case TokenEvent.PinTryCounted it ->
                 remember(
-                        changePin(
-                                state,
+                        state.withPin(
                                 it.role(),
+                                app(it.cause()).owner(),
                                 pin -> pin.counted(app(it.cause()).owner())),
                         it.cause(),
                         new Result.TryCounted());
@@ -38,7 +38,8 @@ final class TokenEvolution {
             case TokenEvent.LockedOut it -> loggedOut(state, it.cause(), new Result.Failed(Fault.PIN_LOCKED));
             case TokenEvent.LoggedOut it -> loggedOut(state, it.cause(), Result.NOTHING);
             case TokenEvent.PinSet it -> pinSet(state, it);
-            case TokenEvent.PinUnlocked it -> changePin(state, it.role(), pin -> PinRecord.fresh(pin.wrapped()));
+            case TokenEvent.PinUnlocked it -> TokenRecovery.unlocked(state, it.role());
+            case TokenEvent.UnattendedChanged it -> unattendedChanged(state, it);
             case TokenEvent.TokenBlanked _ -> TokenRecovery.blanked(state);
             case TokenEvent.TokenConfigured it ->
                 state.identity()
@@ -117,12 +118,20 @@ final class TokenEvolution {
     }
 
     private static TokenState cleared(TokenState state, Role role, Cause cause) {
-        return changePin(state, role, pin -> pin.cleared(app(cause).owner()));
+        return state.withPin(
+                role, app(cause).owner(), pin -> pin.cleared(app(cause).owner()));
+    }
+
+    private static TokenState unattendedChanged(TokenState state, TokenEvent.UnattendedChanged it) {
+        TokenState proved =
+                it.isAfterPin() ? remember(cleared(state, Role.USER, it.cause()), it.cause(), Result.NOTHING) : state;
+        return UnattendedDecisions.evolve(proved, it.change());
     }
 
     private static TokenState loggedIn(TokenState state, TokenEvent.LoggedIn it) {
-        TokenState cleared = cleared(state, it.role(), it.cause());
-        TokenState loggedIn = update(cleared, app(it.cause()), app -> app.withLogin(Optional.of(it.role())));
+        TokenState cleared = it.isWithoutPin() ? state : cleared(state, it.role(), it.cause());
+        TokenState loggedIn =
+                update(cleared, app(it.cause()), app -> app.withLogin(Optional.of(it.role()), it.isWithoutPin()));
         return remember(loggedIn.withLoginKey(Optional.of(it.loginKey())), it.cause(), Result.NOTHING)
                 .restamped();
     }
@@ -137,7 +146,7 @@ final class TokenEvolution {
     }
 
     private static TokenState loggedOut(TokenState state, Cause cause, Result result) {
-        return remember(update(state, app(cause), app -> app.withLogin(Optional.empty())), cause, result)
+        return remember(update(state, app(cause), app -> app.withLogin(Optional.empty(), false)), cause, result)
                 .restamped();
     }
 
@@ -212,14 +221,9 @@ final class TokenEvolution {
             objects = objects.containsKey(object.handle()) ? objects.plus(object.handle(), object) : objects;
         }
         return state.withObjects(objects, state.objectCounter())
-                .withLoginKey(state.loginKey().map(it.loginKey()::orElse));
-    }
-
-    private static TokenState changePin(TokenState state, Role role, UnaryOperator<PinRecord> change) {
-        return state.identity()
-                .flatMap(identity ->
-                        identity.pin(role).map(pin -> state.with(identity.withPin(role, change.apply(pin)))))
-                .orElse(state);
+                .withLoginKey(state.loginKey().map(it.loginKey()::orElse))
+                .withUnattended(state.unattended()
+                        .map(kept -> it.unattendedKey().map(kept::withDataKey).orElse(kept)));
     }
 
     private static TokenState update(TokenState state, ApplicationId id, UnaryOperator<ApplicationState> change) {

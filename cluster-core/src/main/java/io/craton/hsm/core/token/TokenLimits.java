@@ -25,6 +25,12 @@ public final class TokenLimits {
 
     public static final int MAX_PIN_BYTES = 255;
 
+    /** Applications with a PIN of their own, or a revoked one. Their list must fit in one message between nodes. */
+    public static final int MAX_APPLICATION_PINS = 1_024;
+
+    /** Of an application with its own PIN. Names from a configuration file can be longer than those that operators choose. */
+    public static final int MAX_APPLICATION_NAME_BYTES = 256;
+
     /** A label fills CK_TOKEN_INFO.label. */
     public static final int MAX_LABEL_BYTES = 32;
 

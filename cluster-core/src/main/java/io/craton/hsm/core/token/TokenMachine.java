@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -45,6 +46,10 @@ public final class TokenMachine {
             case TokenCommand.CountPinTry it -> countTry(state, it);
             case TokenCommand.FailPinTry it -> failTry(state, it);
             case TokenCommand.LogIn it -> afterRightPin(state, it.cause(), it.role(), logIn(state, it));
+            case TokenCommand.LogInWithoutPin it -> logInWithoutPin(state, it);
+            case TokenCommand.ChangeUnattended it ->
+                afterRightPin(state, it.cause(), Role.USER, UnattendedDecisions.change(state, it));
+            case TokenCommand.RestrictUnattended it -> UnattendedDecisions.restrict(state, it);
             case TokenCommand.LogInForUse it ->
                 afterRightPin(state, it.cause(), Role.USER, ContextLogins.logIn(state, it));
             case TokenCommand.SpendLogin it -> ContextLogins.spend(state, it);
@@ -152,14 +157,16 @@ public final class TokenMachine {
             return Decision.refused(fault.get());
         }
         Role role = roleOf(it.use());
-        Optional<PinRecord> pin = state.identity().get().pin(role);
+        OwnerId owner = it.application().owner();
+        Optional<PinRecord> pin = state.pin(role, owner);
         if (pin.isEmpty()) {
-            return Decision.refused(Fault.USER_PIN_NOT_INITIALIZED);
+            boolean isRevoked = state.applicationPin(owner).isPresent();
+            return Decision.refused(isRevoked ? Fault.PIN_LOCKED : Fault.USER_PIN_NOT_INITIALIZED);
         }
         if (isCounted(state, it.cause().request())) {
             return new Decision.Accepted<>(List.of(), new Result.TryCounted());
         }
-        if (pin.get().isLockedFor(it.application().owner())) {
+        if (pin.get().isLockedFor(owner)) {
             return it.use() instanceof PinUse.ForUse
                     ? Decision.accepted(new TokenEvent.LockedOut(it.cause()), new Result.Failed(Fault.PIN_LOCKED))
                     : Decision.refused(Fault.PIN_LOCKED);
@@ -192,10 +199,9 @@ public final class TokenMachine {
      */
     private static Decision<TokenEvent> afterRightPin(
             TokenState state, Cause cause, Role role, Decision<TokenEvent> decision) {
-        boolean isCounted = state.identity()
-                .flatMap(identity -> identity.pin(role))
-                .filter(pin -> pin.triesOf(cause.request().application().owner()) > 0)
-                .isPresent();
+        OwnerId owner = cause.request().application().owner();
+        boolean isCounted =
+                state.pin(role, owner).filter(pin -> pin.triesOf(owner) > 0).isPresent();
         return isCounted && decision instanceof Decision.Refused<TokenEvent>(Fault fault)
                 ? Decision.accepted(new TokenEvent.PinProved(cause, role, fault), new Result.Failed(fault))
                 : decision;
@@ -206,6 +212,7 @@ public final class TokenMachine {
         return switch (use) {
             case PinUse.ForLogin(SessionHandle _, Role role) -> role;
             case PinUse.ForUse(SessionHandle _) -> Role.USER;
+            case PinUse.ForUnattended() -> Role.USER;
             case PinUse.ForChange(SessionHandle _, Role role) -> role;
             case PinUse.ForInitialization() -> Role.SECURITY_OFFICER;
         };
@@ -218,6 +225,7 @@ public final class TokenMachine {
             case PinUse.ForChange(SessionHandle session, Role _) -> needsReadWrite(state, application, session);
             case PinUse.ForInitialization() ->
                 state.sessionCount() > 0 ? Optional.of(Fault.SESSION_EXISTS) : Optional.empty();
+            case PinUse.ForUnattended() -> Optional.empty();
         };
     }
 
@@ -244,7 +252,18 @@ public final class TokenMachine {
         if (fault.isPresent()) {
             return Decision.refused(fault.get());
         }
-        return Decision.accepted(new TokenEvent.LoggedIn(it.cause(), it.role(), it.loginKey()), Result.NOTHING);
+        return Decision.accepted(new TokenEvent.LoggedIn(it.cause(), it.role(), it.loginKey(), false), Result.NOTHING);
+    }
+
+    private static Decision<TokenEvent> logInWithoutPin(TokenState state, TokenCommand.LogInWithoutPin it) {
+        Optional<Fault> fault = mayLogIn(state, it.application(), it.session(), Role.USER);
+        if (fault.isPresent()) {
+            return Decision.refused(fault.get());
+        }
+        return state.unattended().isEmpty() || it.loginKey().isEmpty()
+                ? Decision.refused(Fault.USER_NOT_LOGGED_IN)
+                : Decision.accepted(
+                        new TokenEvent.LoggedIn(it.cause(), Role.USER, it.loginKey(), true), Result.NOTHING);
     }
 
     private static Decision<TokenEvent> logOut(TokenState state, TokenCommand.LogOut it) {
@@ -273,7 +292,13 @@ public final class TokenMachine {
         if (fault.isPresent()) {
             return Decision.refused(fault.get());
         }
-        return Decision.accepted(new TokenEvent.PinSet(it.cause(), it.role(), it.wrapped()), Result.NOTHING);
+        OwnerId owner = it.application().owner();
+        TokenEvent changed = state.applicationPin(owner)
+                .filter(_ -> it.role() == Role.USER)
+                .<TokenEvent>map(own -> new TokenEvent.UnattendedChanged(
+                        it.cause(), new UnattendedChange.PinSet(owner, own.application(), it.wrapped()), true))
+                .orElseGet(() -> new TokenEvent.PinSet(it.cause(), it.role(), it.wrapped()));
+        return Decision.accepted(changed, Result.NOTHING);
     }
 
     private static Decision<TokenEvent> openSession(TokenState state, TokenCommand.OpenSession it) {

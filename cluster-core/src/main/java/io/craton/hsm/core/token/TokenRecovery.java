@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.usage.UsageLedger;
 import java.util.Optional;
 import org.pcollections.TreePMap;
@@ -17,9 +18,14 @@ final class TokenRecovery {
         if (pin.isEmpty()) {
             return Decision.refused(Fault.USER_PIN_NOT_INITIALIZED);
         }
-        return pin.get().equals(PinRecord.fresh(pin.get().wrapped()))
+        return unlocked(state, it.role()).identity().equals(state.identity())
                 ? Decision.unchanged()
                 : Decision.accepted(new TokenEvent.PinUnlocked(it.role(), it.by()), Result.NOTHING);
+    }
+
+    static TokenState unlocked(TokenState state, Role role) {
+        TokenState next = state.withPin(role, PinRecord::unlocked);
+        return role == Role.USER ? next.withUnattended(next.unattended().map(Unattended::unlocked)) : next;
     }
 
     static Decision<TokenEvent> blank(TokenState state, TokenCommand.BlankToken it) {

@@ -8,10 +8,12 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.Unattended.ApplicationPin;
 import io.craton.hsm.core.usage.UsageLedger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -49,16 +51,28 @@ public record TokenState(
      * Label, serial and PINs of an initialised token.
      *
      * @param minPinBytes the minimum length of new PINs; 0 if the token has none of its own
+     * @param unattended empty if only the PINs open the data key
      */
-    public record Identity(String label, String serial, PinRecord soPin, Optional<PinRecord> userPin, int minPinBytes) {
+    public record Identity(
+            String label,
+            String serial,
+            PinRecord soPin,
+            Optional<PinRecord> userPin,
+            int minPinBytes,
+            Optional<Unattended> unattended) {
+        /** An attended token. */
+        public Identity(String label, String serial, PinRecord soPin, Optional<PinRecord> userPin, int minPinBytes) {
+            this(label, serial, soPin, userPin, minPinBytes, Optional.empty());
+        }
+
         Identity with(String newLabel, int newMinPinBytes) {
-            return new Identity(newLabel, serial, soPin, userPin, newMinPinBytes);
+            return new Identity(newLabel, serial, soPin, userPin, newMinPinBytes, unattended);
         }
 
         Identity withPin(Role role, PinRecord pin) {
             return switch (role) {
-                case SECURITY_OFFICER -> new Identity(label, serial, pin, userPin, minPinBytes);
-                case USER -> new Identity(label, serial, soPin, Optional.of(pin), minPinBytes);
+                case SECURITY_OFFICER -> new Identity(label, serial, pin, userPin, minPinBytes, unattended);
+                case USER -> new Identity(label, serial, soPin, Optional.of(pin), minPinBytes, unattended);
             };
         }
 
@@ -121,6 +135,46 @@ public record TokenState(
     /** The token's own minimum length of new PINs; 0 if it has none. */
     public int minPinBytes() {
         return identity.map(Identity::minPinBytes).orElse(0);
+    }
+
+    public Optional<Unattended> unattended() {
+        return identity.flatMap(Identity::unattended);
+    }
+
+    /** Whether the leader can open private objects. This does not say who may see them. */
+    public boolean hasDataKey() {
+        return loginKey.isPresent() || unattended().isPresent();
+    }
+
+    /** What replaces the user PIN for this owner, if anything. */
+    public Optional<ApplicationPin> applicationPin(OwnerId owner) {
+        return unattended().map(it -> it.pins().get(owner));
+    }
+
+    /** The one PIN that the token accepts from this owner for the role. Empty if it is not set, or is revoked. */
+    public Optional<PinRecord> pin(Role role, OwnerId owner) {
+        Optional<ApplicationPin> own = applicationPin(owner).filter(_ -> role == Role.USER);
+        return own.isPresent() ? own.get().pin() : identity.flatMap(it -> it.pin(role));
+    }
+
+    /** Changes the PIN that {@link #pin} returns. */
+    TokenState withPin(Role role, OwnerId owner, UnaryOperator<PinRecord> change) {
+        Optional<ApplicationPin> own = applicationPin(owner).filter(_ -> role == Role.USER);
+        return own.isPresent()
+                ? withUnattended(unattended().map(it -> it.with(owner, own.get().changed(change))))
+                : withPin(role, change);
+    }
+
+    /** Changes the user PIN or the SO PIN, if it is set. */
+    TokenState withPin(Role role, UnaryOperator<PinRecord> change) {
+        return identity.flatMap(it -> it.pin(role).map(pin -> with(it.withPin(role, change.apply(pin)))))
+                .orElse(this);
+    }
+
+    TokenState withUnattended(Optional<Unattended> changed) {
+        return identity.map(it -> with(
+                        new Identity(it.label(), it.serial(), it.soPin(), it.userPin(), it.minPinBytes(), changed)))
+                .orElse(this);
     }
 
     public int sessionCount() {

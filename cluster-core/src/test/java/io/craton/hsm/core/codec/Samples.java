@@ -37,6 +37,7 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
@@ -72,7 +73,7 @@ final class Samples {
             new TokenEvent.TokenInitialized(CAUSE, "täst", "0123456789abcdef", WRAPPED),
             new TokenEvent.PinTryCounted(CAUSE, Role.SECURITY_OFFICER),
             new TokenEvent.PinTryFailed(CAUSE),
-            new TokenEvent.LoggedIn(CAUSE, Role.USER, Octets.ofHex("10c1")),
+            new TokenEvent.LoggedIn(CAUSE, Role.USER, Octets.ofHex("10c1"), false),
             new TokenEvent.LoggedOut(CAUSE),
             new TokenEvent.PinSet(CAUSE, Role.USER, WRAPPED),
             new TokenEvent.SessionOpened(CAUSE, SESSION, true, "node1"),
@@ -85,8 +86,15 @@ final class Samples {
             new TokenEvent.ObjectDestroyed(CAUSE, OBJECT.handle()),
             new TokenEvent.ApplicationEvicted(APPLICATION, CAUSE.request()),
             new TokenEvent.SessionEvicted(APPLICATION, SESSION, CAUSE.request()),
-            new TokenEvent.SealedAgain(List.of(OBJECT), Optional.of(Octets.ofHex("10c1"))),
-            new TokenEvent.SealedAgain(List.of(), Optional.empty()),
+            new TokenEvent.SealedAgain(List.of(OBJECT), Optional.of(Octets.ofHex("10c1")), Optional.empty()),
+            new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty()),
+            new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.of(Octets.ofHex("da7a"))),
+            new TokenEvent.LoggedIn(CAUSE, Role.USER, Octets.ofHex("10c1"), true),
+            new TokenEvent.UnattendedChanged(CAUSE, new UnattendedChange.Enabled(Octets.ofHex("da7a")), true),
+            new TokenEvent.UnattendedChanged(CAUSE, new UnattendedChange.Disabled(), false),
+            new TokenEvent.UnattendedChanged(CAUSE, new UnattendedChange.PinSet(OTHER.owner(), "web", WRAPPED), true),
+            new TokenEvent.UnattendedChanged(CAUSE, new UnattendedChange.PinRevoked(OTHER.owner(), "web"), false),
+            new TokenEvent.UnattendedChanged(CAUSE, new UnattendedChange.PinRemoved(OTHER.owner()), false),
             new TokenEvent.LoggedInForUse(CAUSE, SESSION, OBJECT.handle(), 3, 1_000),
             new TokenEvent.LoginSpent(APPLICATION, 3, DIGEST),
             new TokenEvent.LockedOut(CAUSE),
@@ -159,6 +167,7 @@ final class Samples {
                             OTHER,
                             new ApplicationState(
                                     Optional.empty(),
+                                    false,
                                     TreePSet.empty(),
                                     TreePMap.empty(),
                                     results(),
@@ -168,6 +177,7 @@ final class Samples {
                             APPLICATION,
                             new ApplicationState(
                                     Optional.of(Role.USER),
+                                    false,
                                     TreePSet.of("node1", "node2"),
                                     TreePMap.<SessionHandle, Boolean>empty()
                                             .plus(SESSION, true)

@@ -82,6 +82,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.PinUnlocked _,
+                    TokenEvent.UnattendedChanged _,
                     TokenEvent.KeyRotated _,
                     TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,

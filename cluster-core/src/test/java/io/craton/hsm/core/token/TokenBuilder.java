@@ -88,6 +88,18 @@ final class TokenBuilder {
                 : new SessionHandle(0);
     }
 
+    TokenBuilder unattended() {
+        return changed(new UnattendedChange.Enabled(Octets.ofHex("da7a")));
+    }
+
+    /** An operator's change after the right user PIN. */
+    TokenBuilder changed(UnattendedChange change) {
+        Cause operator = next(application(99));
+        done(new TokenCommand.ChangeUnattended(operator, "0123456789abcdef", change));
+        done(new TokenCommand.EvictApplication(operator.request().application(), operator.request()));
+        return this;
+    }
+
     TokenBuilder withSession(boolean readWrite) {
         open(APP, readWrite);
         return this;

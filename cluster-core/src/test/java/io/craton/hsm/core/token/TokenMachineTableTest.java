@@ -77,6 +77,9 @@ final class TokenMachineTableTest {
         states.put(
                 "no session, SO PIN locked",
                 TokenBuilder.ready().locked(Role.SECURITY_OFFICER).state());
+        states.put(
+                "unattended, read-write session",
+                readyWith(true).withObjects().unattended().state());
         return states;
     }
 
@@ -104,6 +107,14 @@ final class TokenMachineTableTest {
         commands.put("CountPinTry(use)", new TokenCommand.CountPinTry(mine, new PinUse.ForUse(FIRST)));
         commands.put("LogInForUse", new TokenCommand.LogInForUse(mine, FIRST, PRIVATE_OBJECT, 1, 0));
         commands.put("SpendLogin", new TokenCommand.SpendLogin(APP, FIRST, PRIVATE_OBJECT, 1, TokenBuilder.INPUT, 0));
+        commands.put("LogInWithoutPin", new TokenCommand.LogInWithoutPin(mine, FIRST, LOGIN_KEY));
+        commands.put(
+                "ChangeUnattended",
+                new TokenCommand.ChangeUnattended(mine, "0123456789abcdef", new UnattendedChange.Enabled(LOGIN_KEY)));
+        commands.put(
+                "RestrictUnattended",
+                new TokenCommand.RestrictUnattended(
+                        new UnattendedChange.PinRevoked(APP.owner(), "app"), mine.request()));
         commands.put("LogOut", new TokenCommand.LogOut(mine, FIRST));
         commands.put("SetUserPin", new TokenCommand.SetUserPin(mine, FIRST, NEW_PIN));
         commands.put("ChangePin", new TokenCommand.ChangePin(mine, FIRST, Role.USER, NEW_PIN));
@@ -193,6 +204,7 @@ final class TokenMachineTableTest {
                 new TokenCommand.CountPinTry(theirs, new PinUse.ForUse(FIRST)),
                 new TokenCommand.LogInForUse(theirs, FIRST, PRIVATE_OBJECT, 1, 0),
                 new TokenCommand.LogOut(theirs, FIRST),
+                new TokenCommand.LogInWithoutPin(theirs, FIRST, LOGIN_KEY),
                 new TokenCommand.SetUserPin(theirs, FIRST, NEW_PIN),
                 new TokenCommand.ChangePin(theirs, FIRST, Role.USER, NEW_PIN),
                 new TokenCommand.CloseSession(theirs, FIRST),

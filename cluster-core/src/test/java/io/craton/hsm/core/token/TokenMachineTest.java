@@ -80,14 +80,17 @@ final class TokenMachineTest {
                             it.attributes(),
                             Optional.of(new SealedMaterial(seal))))
                     .toList();
-            TokenState after = TokenMachine.evolve(state, new TokenEvent.SealedAgain(sealed, Optional.of(seal)));
+            TokenState after =
+                    TokenMachine.evolve(state, new TokenEvent.SealedAgain(sealed, Optional.of(seal), Optional.empty()));
             assertThat(after.objects().values()).containsExactlyElementsOf(sealed);
             assertThat(after.loginKey()).isEqualTo(state.loginKey().map(_ -> seal));
             List<StoredObject> former = List.copyOf(state.objects().values());
-            assertThat(TokenMachine.evolve(after, new TokenEvent.SealedAgain(former, state.loginKey())))
+            assertThat(TokenMachine.evolve(
+                            after, new TokenEvent.SealedAgain(former, state.loginKey(), Optional.empty())))
                     .isEqualTo(state);
             assertThat(TokenMachine.evolve(
-                            TokenState.blank(SLOT), new TokenEvent.SealedAgain(sealed, Optional.of(seal))))
+                            TokenState.blank(SLOT),
+                            new TokenEvent.SealedAgain(sealed, Optional.of(seal), Optional.empty())))
                     .isEqualTo(TokenState.blank(SLOT));
         }
     }

@@ -26,11 +26,14 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.UnattendedChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -208,6 +211,29 @@ public final class FakeAdmin implements AdminService {
             @Override
             public Outcome<Unit> configure(SlotId slot, TokenCommand.ConfigureToken settings, long deadlineNanos) {
                 return tokens.configure(slot, settings, deadlineNanos);
+            }
+
+            @Override
+            public Outcome<Unit> setUnattended(
+                    SlotId slot, UserPinProof proof, boolean isUnattended, long deadlineNanos) {
+                return tokens.setUnattended(slot, proof, isUnattended, deadlineNanos);
+            }
+
+            @Override
+            public Outcome<Unit> setApplicationPin(
+                    SlotId slot,
+                    UserPinProof proof,
+                    OwnerId owner,
+                    String application,
+                    Secret pin,
+                    long deadlineNanos) {
+                return tokens.setApplicationPin(slot, proof, owner, application, pin, deadlineNanos);
+            }
+
+            @Override
+            public Outcome<Unit> restrict(
+                    SlotId slot, UnattendedChange.Restriction change, RequestId by, long deadlineNanos) {
+                return tokens.restrict(slot, change, by, deadlineNanos);
             }
         };
     }

@@ -17,6 +17,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -91,6 +92,8 @@ public final class AuditedHsm extends ForwardingHsm {
             case HsmRequest.InitPin r -> change(call, r, inSession("InitPIN", r.session()));
             case HsmRequest.SetPin r -> change(call, r, inSession("SetPIN", r.session()));
             case HsmRequest.Login r -> change(call, r, inSession("Login", r.session(), detail("role", r.role())));
+            case HsmRequest.LoginWithoutPin r ->
+                change(call, r, inSession("Login", r.session(), detail("role", Role.USER), detail("unattended", true)));
             case HsmRequest.LoginForUse r ->
                 change(call, r, inSession("Login", r.session(), detail("key", r.key()), detail("use", r.use())));
             case HsmRequest.Logout r -> change(call, r, inSession("Logout", r.session()));

@@ -62,8 +62,9 @@ record Requirement(Kind kind, @Nullable SlotId slot, Fault missing) {
             case HsmRequest.LoginForUse r -> in(r.session(), Kind.UNLIMITED);
             case HsmRequest.InitToken r -> on(r.slot(), Kind.OFFICER);
             case HsmRequest.InitPin r -> in(r.session(), Kind.OFFICER);
-            // All applications of a token share its user PIN, so changing it would lock out the others.
-            case HsmRequest.SetPin r -> in(r.session(), Kind.OFFICER);
+            // Only the token knows whether this changes a shared PIN, which needs the right of the security officer.
+            case HsmRequest.SetPin r -> in(r.session(), Kind.UNLIMITED);
+            case HsmRequest.LoginWithoutPin r -> in(r.session(), Kind.UNLIMITED);
             // Refusing to destroy a session object would only make the application leak it.
             case HsmRequest.DestroyObject r ->
                 in(r.session(), r.object().isSessionObject() ? Kind.UNLIMITED : Kind.OPERATION);

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.admin;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.NewPinSealer;
+import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.actors.view.ObjectQuery;
 import io.craton.hsm.actors.view.ObjectSummary;
@@ -10,15 +11,20 @@ import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenSlots;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.core.token.UnattendedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -62,12 +68,18 @@ final class TokenAdminService implements TokenManager {
         return ask(slot, deadlineNanos, TokenMessage.InspectToken::new, TokenReply.Inspected.class)
                 .map(TokenReply.Inspected::token)
                 .map(it -> new TokenDetails(
-                        withMinimum(it.description()), it.keys(), it.userPin(), it.soPin(), it.limits()));
+                        withMinimum(it.description()),
+                        it.keys(),
+                        it.userPin(),
+                        it.soPin(),
+                        it.limits(),
+                        it.isUnattended(),
+                        it.applicationPins()));
     }
 
     @Override
     public Outcome<Outcome.Unit> create(SlotId slot, NewToken token, RequestId by, long deadlineNanos) {
-        Cause cause = new Cause(by, by.sequence());
+        Cause cause = cause(by);
         return newPins.seal(slot, token.soPin())
                 .flatMap(soPin -> newPins.seal(slot, token.userPin())
                         .flatMap(userPin -> ask(
@@ -90,6 +102,56 @@ final class TokenAdminService implements TokenManager {
         return change(slot, deadlineNanos, settings);
     }
 
+    @Override
+    public Outcome<Outcome.Unit> setUnattended(
+            SlotId slot, UserPinProof proof, boolean isUnattended, long deadlineNanos) {
+        return sealed(slot, proof)
+                .flatMap(userPin -> send(
+                        slot,
+                        deadlineNanos,
+                        replyTo -> new TokenMessage.SetUnattended(
+                                cause(proof.by()), proof.serial(), userPin, isUnattended, replyTo)));
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> setApplicationPin(
+            SlotId slot, UserPinProof proof, OwnerId owner, String application, Secret pin, long deadlineNanos) {
+        return newPins.seal(slot, pin)
+                .flatMap(newPin -> sealed(slot, proof)
+                        .flatMap(userPin -> send(
+                                slot,
+                                deadlineNanos,
+                                replyTo -> new TokenMessage.SetApplicationPin(
+                                        cause(proof.by()),
+                                        proof.serial(),
+                                        userPin,
+                                        owner,
+                                        application,
+                                        newPin,
+                                        replyTo))));
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> restrict(
+            SlotId slot, UnattendedChange.Restriction change, RequestId by, long deadlineNanos) {
+        return send(slot, deadlineNanos, replyTo -> new TokenMessage.RestrictUnattended(cause(by), change, replyTo));
+    }
+
+    private Outcome<Octets> sealed(SlotId slot, UserPinProof proof) {
+        return proof.userPin().length() > TokenLimits.MAX_PIN_BYTES
+                ? Outcome.refused(Fault.PIN_INCORRECT)
+                : Outcome.done(newPins.transit().seal(proof.userPin(), SealContext.ofPin(slot)));
+    }
+
+    private static Cause cause(RequestId by) {
+        return new Cause(by, by.sequence());
+    }
+
+    private Outcome<Outcome.Unit> send(
+            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
+        return ask(slot, deadlineNanos, message, TokenReply.Answer.class).map(_ -> Outcome.Unit.UNIT);
+    }
+
     Outcome<TokenReply.Applications> applications(
             SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
         return ask(slot, deadlineNanos, message, TokenReply.Applications.class);
@@ -101,8 +163,7 @@ final class TokenAdminService implements TokenManager {
     }
 
     Outcome<Outcome.Unit> change(SlotId slot, long deadlineNanos, TokenCommand command) {
-        return ask(slot, deadlineNanos, replyTo -> new TokenMessage.Change(command, replyTo), TokenReply.Answer.class)
-                .map(_ -> Outcome.Unit.UNIT);
+        return send(slot, deadlineNanos, replyTo -> new TokenMessage.Change(command, replyTo));
     }
 
     /** A token scans a limited number of objects per reply, so this repeats until the page is full or the list ends. */

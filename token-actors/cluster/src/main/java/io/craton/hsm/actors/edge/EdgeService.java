@@ -186,6 +186,7 @@ final class EdgeService implements HsmService {
             case HsmRequest.CloseAllSessions r -> sessions.closeAll(call, r.slot());
             case HsmRequest.GetSession r -> sessions.info(call, r.session());
             case HsmRequest.Login r -> sessions.login(call, r.session(), r.role(), r.pin());
+            case HsmRequest.LoginWithoutPin r -> sessions.loginWithoutPin(call, r.session());
             case HsmRequest.LoginForUse r -> loginForUse(call, r);
             case HsmRequest.Logout r -> logout(call, r.session());
 

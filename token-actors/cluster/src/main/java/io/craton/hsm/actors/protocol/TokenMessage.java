@@ -5,6 +5,7 @@ import io.craton.hsm.actors.shard.Askable;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lifecycle.StateChange;
@@ -15,6 +16,7 @@ import io.craton.hsm.core.token.RotationCommand;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.UnattendedChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -64,8 +66,43 @@ public sealed interface TokenMessage extends ClusterMessage {
 
     record SetUserPin(Cause cause, SessionHandle session, Octets pin, ActorRef<TokenReply> replyTo) implements Asked {}
 
-    record ChangePin(Cause cause, SessionHandle session, Octets oldPin, Octets newPin, ActorRef<TokenReply> replyTo)
+    /** @param mayChangeShared false if the application may change only its own PIN; refused with ACTION_PROHIBITED otherwise */
+    record ChangePin(
+            Cause cause,
+            SessionHandle session,
+            Octets oldPin,
+            Octets newPin,
+            boolean mayChangeShared,
+            ActorRef<TokenReply> replyTo)
             implements Asked {}
+
+    /** A request that only an unattended token serves, or that makes a token unattended or attended. */
+    sealed interface AboutUnattended extends Asked {
+        Cause cause();
+    }
+
+    /** See {@link TokenCommand.LogInWithoutPin}. */
+    record LogInWithoutPin(Cause cause, SessionHandle session, ActorRef<TokenReply> replyTo)
+            implements AboutUnattended {}
+
+    /** See {@link TokenCommand.ChangeUnattended}. */
+    record SetUnattended(Cause cause, String serial, Octets userPin, boolean isUnattended, ActorRef<TokenReply> replyTo)
+            implements AboutUnattended {}
+
+    /** See {@link TokenCommand.ChangeUnattended}. */
+    record SetApplicationPin(
+            Cause cause,
+            String serial,
+            Octets userPin,
+            OwnerId owner,
+            String application,
+            Octets newPin,
+            ActorRef<TokenReply> replyTo)
+            implements AboutUnattended {}
+
+    /** See {@link TokenCommand.RestrictUnattended}. */
+    record RestrictUnattended(Cause cause, UnattendedChange.Restriction change, ActorRef<TokenReply> replyTo)
+            implements AboutUnattended {}
 
     record ChangeAttributes(
             Cause cause, SessionHandle session, ObjectHandle object, Attributes changes, ActorRef<TokenReply> replyTo)

@@ -86,6 +86,17 @@ public final class LoginKeys {
         }
     }
 
+    /** Seals the data key of an unattended token, without a login secret. */
+    public Octets sealUnattended(DataKey key) {
+        return outer.seal(key.bytes(), SealContext.ofUnattendedKey(slot));
+    }
+
+    /** The data key of an unattended token, which the caller closes. */
+    public DataKey openUnattended(Octets sealed) {
+        return DataKey.of(
+                outer.openSecret(sealed, SealContext.ofUnattendedKey(slot)).orElseThrow(LoginKeys::forged));
+    }
+
     public LoginSecrets.Id secretOf(Octets loginKey) {
         return new LoginSecrets.Id(slot.value(), Octets.copyOf(openOuter(loginKey), 0, LoginSecrets.DIGEST_BYTES));
     }
@@ -117,6 +128,6 @@ public final class LoginKeys {
     }
 
     private static IllegalStateException forged() {
-        return new IllegalStateException("the login key fails authentication");
+        return new IllegalStateException("the sealed data key fails authentication");
     }
 }

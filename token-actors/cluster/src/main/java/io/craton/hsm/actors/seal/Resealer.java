@@ -11,6 +11,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -39,10 +40,15 @@ public final class Resealer {
         this.loginKeys = key.sealer(Purpose.LOGIN);
     }
 
-    /** The number of objects and login keys under a former key. */
+    /** The number of objects and data keys under a former key. */
     public long count(TokenState state) {
         return count(state.objects().values())
-                + state.loginKey().filter(loginKeys::isFormer).stream().count();
+                + state.loginKey().filter(loginKeys::isFormer).stream().count()
+                + formerUnattendedKey(state).stream().count();
+    }
+
+    private Optional<Octets> formerUnattendedKey(TokenState state) {
+        return state.unattended().map(Unattended::dataKey).filter(loginKeys::isFormer);
     }
 
     /** The number of objects and receipt keys under a former key. */
@@ -65,8 +71,10 @@ public final class Resealer {
         Optional<Octets> loginKey = state.loginKey()
                 .filter(loginKeys::isFormer)
                 .flatMap(blob -> loginKeys.sealAgain(blob, SealContext.ofLoginKey(state.slot())));
+        Optional<Octets> unattendedKey = formerUnattendedKey(state)
+                .flatMap(blob -> loginKeys.sealAgain(blob, SealContext.ofUnattendedKey(state.slot())));
         TokenEvent.SealedAgain event =
-                new TokenEvent.SealedAgain(some(state.slot(), state.objects().values()), loginKey);
+                new TokenEvent.SealedAgain(some(state.slot(), state.objects().values()), loginKey, unattendedKey);
         return new Decision.Accepted<>(event.isEmpty() && !thenSnapshot ? List.of() : List.of(event), Result.NOTHING);
     }
 

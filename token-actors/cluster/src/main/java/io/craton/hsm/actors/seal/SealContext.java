@@ -22,6 +22,14 @@ public final class SealContext {
         return ByteBuffer.allocate(Integer.BYTES).putInt(slot.value()).array();
     }
 
+    /** The context of the data key of an unattended token. */
+    public static byte[] ofUnattendedKey(SlotId slot) {
+        return ByteBuffer.allocate(Integer.BYTES + 1)
+                .putInt(slot.value())
+                .put((byte) 3)
+                .array();
+    }
+
     /** The context of the key that seals a session's receipts. */
     public static byte[] ofReceiptKey(SessionHandle session) {
         return ByteBuffer.allocate(Long.BYTES).putLong(session.value()).array();

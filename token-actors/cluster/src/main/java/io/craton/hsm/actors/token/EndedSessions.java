@@ -82,6 +82,7 @@ public final class EndedSessions implements AutoCloseable {
             case TokenEvent.TokenInitialized _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.PinUnlocked _,
+                    TokenEvent.UnattendedChanged _,
                     TokenEvent.TokenConfigured _,
                     TokenEvent.PinTryCounted _,
                     TokenEvent.PinTryFailed _,

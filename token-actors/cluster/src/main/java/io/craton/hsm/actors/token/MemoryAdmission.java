@@ -15,6 +15,7 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.UnattendedChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +111,8 @@ final class MemoryAdmission {
                 || event instanceof TokenEvent.EncryptionsReserved
                 || event instanceof TokenEvent.SessionOpened
                 || event instanceof TokenEvent.AllSessionsClosed
-                || event instanceof TokenEvent.PinTryCounted;
+                || event instanceof TokenEvent.PinTryCounted
+                || event instanceof TokenEvent.UnattendedChanged it && it.change() instanceof UnattendedChange.PinSet;
     }
 
     private static Set<ObjectHandle> changed(TokenState before, List<TokenEvent> events) {

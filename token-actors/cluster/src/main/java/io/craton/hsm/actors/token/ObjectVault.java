@@ -13,6 +13,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens and seals one token's objects. Holds the token's data key, and the decrypted attributes of private objects,
- * only while an application is logged in. Owned by the token actor; not thread-safe.
+ * only while an application is logged in or the token is unattended. Owned by the token actor; not thread-safe.
  */
 final class ObjectVault implements AutoCloseable {
     private enum Part {
@@ -44,7 +45,7 @@ final class ObjectVault implements AutoCloseable {
     private boolean publicIndexed;
     private boolean privateIndexed;
     private @Nullable DataKey dataKey;
-    private @Nullable Octets openedLoginKey;
+    private @Nullable Octets openedFrom;
 
     private record Opened(StoredObject stored, Attributes attributes) {}
 
@@ -60,7 +61,7 @@ final class ObjectVault implements AutoCloseable {
         return loginKeys;
     }
 
-    /** The token's data key while somebody is logged in. */
+    /** The token's data key, if it {@linkplain TokenState#hasDataKey has one}. */
     Optional<DataKey> dataKey(TokenState state) {
         follow(state);
         return Optional.ofNullable(dataKey);
@@ -99,7 +100,7 @@ final class ObjectVault implements AutoCloseable {
                                         new IllegalStateException("key material was not sealed by this cluster"))));
     }
 
-    /** The object's attributes; empty for a private object while nobody is logged in. */
+    /** The object's attributes; empty for a private object without the data key. */
     Optional<Attributes> attributes(StoredObject object, TokenState state) {
         Optional<Attributes> read = peek(object, state);
         Opened known = opened.get(object.handle());
@@ -159,6 +160,8 @@ final class ObjectVault implements AutoCloseable {
                 case TokenEvent.ObjectChanged it -> reopen(it.object().handle(), state);
                 case TokenEvent.KeyRotated it -> it.objects().forEach(object -> reopen(object.handle(), state));
                 case TokenEvent.ObjectDestroyed it -> forget(it.object());
+                // The data key of a token that is attended again must not wait for the next read.
+                case TokenEvent.UnattendedChanged _ -> follow(state);
                 case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ -> forgetAll();
                 case TokenEvent.PinTryCounted _,
                         TokenEvent.PinTryFailed _,
@@ -224,11 +227,15 @@ final class ObjectVault implements AutoCloseable {
 
     /** Loads or drops the data key to match the state. Dropping it also drops the private attributes opened with it. */
     private void follow(TokenState state) {
-        Octets wanted = state.loginKey().orElse(null);
-        if (wanted == openedLoginKey) {
+        Optional<Octets> unattended = state.unattended().map(Unattended::dataKey);
+        Octets wanted = unattended.or(state::loginKey).orElse(null);
+        if (wanted == openedFrom) {
             return;
         }
-        DataKey next = wanted == null ? null : loginKeys.open(wanted);
+        DataKey next = unattended
+                .map(loginKeys::openUnattended)
+                .or(() -> state.loginKey().map(loginKeys::open))
+                .orElse(null);
         if (next != null && dataKey != null && next.isSameAs(dataKey)) {
             // The same key, resealed after a cluster key change or another login.
             next.close();
@@ -236,7 +243,7 @@ final class ObjectVault implements AutoCloseable {
             close();
             dataKey = next;
         }
-        openedLoginKey = wanted;
+        openedFrom = wanted;
     }
 
     private Sealer keeper(boolean isPrivate) {
@@ -274,7 +281,7 @@ final class ObjectVault implements AutoCloseable {
                 .toList()
                 .forEach(this::forget);
         privateIndexed = false;
-        openedLoginKey = null;
+        openedFrom = null;
         if (dataKey != null) {
             dataKey.close();
             dataKey = null;

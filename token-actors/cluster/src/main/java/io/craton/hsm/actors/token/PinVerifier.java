@@ -1,10 +1,11 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
@@ -20,12 +21,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * cached, never the PIN. Thread-safe.
  */
 final class PinVerifier {
+    /** @param application empty for the user PIN and the SO PIN */
+    private record Name(Role role, Optional<OwnerId> application) {}
+
     private record Recognized(WrappedSecret wrapped, byte[] tag) {}
 
     private final PinWrap pinWrap;
     private final ClusterKey clusterKey;
     private final ObjectVault vault;
-    private final Map<Role, Recognized> recognized = new ConcurrentHashMap<>();
+    private final Map<Name, Recognized> recognized = new ConcurrentHashMap<>();
 
     PinVerifier(PinWrap pinWrap, ClusterKey clusterKey, ObjectVault vault) {
         this.pinWrap = pinWrap;
@@ -34,17 +38,19 @@ final class PinVerifier {
     }
 
     /** Returns the token's data key, which the caller closes, or empty if the PIN is wrong. Slow. */
-    Optional<DataKey> open(TokenState state, Role role, Secret pin) {
-        WrappedSecret wrapped = wrapped(state, role).orElseThrow();
+    Optional<DataKey> open(TokenState state, Role role, OwnerId owner, Secret pin) {
+        WrappedSecret wrapped = wrapped(state, role, owner).orElseThrow();
+        Name name = new Name(
+                role, state.applicationPin(owner).filter(_ -> role == Role.USER).map(_ -> owner));
         Optional<Octets> loginKey = state.loginKey();
-        if (loginKey.isPresent() && isRecognized(role, wrapped, pin)) {
+        if (loginKey.isPresent() && isRecognized(name, wrapped, pin)) {
             return loginKey.map(vault.loginKeys()::open);
         }
         Optional<DataKey> key =
                 pinWrap.unwrap(new PinWrap.WrappedKey(wrapped.salt(), wrapped.iterations(), wrapped.blob()), pin);
         if (key.isPresent()) {
             recognized.put(
-                    role,
+                    name,
                     new Recognized(wrapped, pin.withBytes(bytes -> clusterKey.authenticate(Purpose.LOGIN, bytes))));
         }
         return key;
@@ -55,16 +61,14 @@ final class PinVerifier {
         recognized.clear();
     }
 
-    private boolean isRecognized(Role role, WrappedSecret wrapped, Secret pin) {
-        Recognized before = recognized.get(role);
+    private boolean isRecognized(Name name, WrappedSecret wrapped, Secret pin) {
+        Recognized before = recognized.get(name);
         return before != null
                 && before.wrapped().equals(wrapped)
                 && pin.withBytes(bytes -> clusterKey.verify(Purpose.LOGIN, bytes, before.tag()));
     }
 
-    static Optional<WrappedSecret> wrapped(TokenState state, Role role) {
-        return state.identity()
-                .flatMap((Identity identity) -> identity.pin(role))
-                .map(pin -> pin.wrapped());
+    static Optional<WrappedSecret> wrapped(TokenState state, Role role, OwnerId owner) {
+        return state.pin(role, owner).map(PinRecord::wrapped);
     }
 }

@@ -276,6 +276,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             case TokenMessage.LogInForUse it -> pins.logInForUse(it);
             case TokenMessage.SetUserPin it -> pins.setUserPin(state, it);
             case TokenMessage.ChangePin it -> pins.changePin(state, it);
+            case TokenMessage.AboutUnattended it -> pins.handle(state, it);
             case TokenMessage.ChangeAttributes it ->
                 enqueue(now -> reader.changed(now, it, environment.time().millis()), answering(true, it.replyTo()));
             case TokenMessage.RestoreToken it ->

@@ -7,11 +7,13 @@ import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.actors.view.TokenDetails.ApplicationPinStatus;
 import io.craton.hsm.actors.view.TokenDetails.OwnerStatus;
 import io.craton.hsm.actors.view.TokenDetails.PinStatus;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.limit.LimitWarnings;
@@ -24,6 +26,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
+import io.craton.hsm.core.token.Unattended;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -127,7 +130,21 @@ final class TokenAdministration {
                 keys,
                 status(state, Role.USER),
                 status(state, Role.SECURITY_OFFICER),
-                LimitWarnings.of(state.lifecycles().limits()));
+                LimitWarnings.of(state.lifecycles().limits()),
+                state.unattended().isPresent(),
+                state.unattended().stream()
+                        .flatMap(it -> it.pins().entrySet().stream())
+                        .map(own -> status(own.getKey(), own.getValue()))
+                        .toList());
+    }
+
+    private static ApplicationPinStatus status(OwnerId owner, Unattended.ApplicationPin own) {
+        return new ApplicationPinStatus(
+                owner,
+                own.application(),
+                own.pin().isEmpty(),
+                own.pin().map(pin -> pin.triesOf(owner)).orElse(0),
+                own.pin().map(pin -> pin.triesLeftTo(owner)).orElse(0));
     }
 
     private PinStatus status(TokenState state, Role role) {

@@ -13,6 +13,7 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.lifecycle.KeyDates;
@@ -39,7 +40,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,16 +64,14 @@ final class TokenReader {
     }
 
     TokenReply view(TokenState state, Optional<ApplicationId> application) {
-        return new TokenReply.Viewed(application
-                .map(it -> viewOf(state, pin -> pin.triesLeftTo(it.owner())))
-                .orElseGet(() -> viewOf(state)));
+        return new TokenReply.Viewed(viewOf(state, application.map(ApplicationId::owner)));
     }
 
     TokenView viewOf(TokenState state) {
-        return viewOf(state, PinRecord::triesLeft);
+        return viewOf(state, Optional.empty());
     }
 
-    private static TokenView viewOf(TokenState state, ToIntFunction<PinRecord> triesLeft) {
+    private static TokenView viewOf(TokenState state, Optional<OwnerId> owner) {
         Optional<Identity> identity = state.identity();
         return new TokenView(
                 state.slot(),
@@ -81,12 +79,8 @@ final class TokenReader {
                 identity.map(Identity::label).orElse(""),
                 identity.map(Identity::serial).orElse(""),
                 identity.flatMap(Identity::userPin).isPresent(),
-                identity.flatMap(Identity::userPin)
-                        .map(pin -> standing(pin, triesLeft))
-                        .orElse(PinStanding.CLEAR),
-                identity.map(Identity::soPin)
-                        .map(pin -> standing(pin, triesLeft))
-                        .orElse(PinStanding.CLEAR),
+                standing(state, Role.USER, owner),
+                standing(state, Role.SECURITY_OFFICER, owner),
                 state.sessionCount(),
                 state.readWriteSessionCount(),
                 TokenLimits.MAX_SESSIONS,
@@ -103,8 +97,22 @@ final class TokenReader {
                 .flatMap(object -> vault.attributes(object, state));
     }
 
-    private static PinStanding standing(PinRecord pin, ToIntFunction<PinRecord> triesLeft) {
-        return switch (triesLeft.applyAsInt(pin)) {
+    /** For one owner, or for everyone. A revoked PIN counts as locked. */
+    private static PinStanding standing(TokenState state, Role role, Optional<OwnerId> owner) {
+        if (owner.isEmpty()) {
+            return state.identity()
+                    .flatMap(it -> it.pin(role))
+                    .map(pin -> standing(pin, pin.triesLeft()))
+                    .orElse(PinStanding.CLEAR);
+        }
+        return state.pin(role, owner.get())
+                .map(pin -> standing(pin, pin.triesLeftTo(owner.get())))
+                .orElseGet(
+                        () -> state.applicationPin(owner.get()).isPresent() ? PinStanding.LOCKED : PinStanding.CLEAR);
+    }
+
+    private static PinStanding standing(PinRecord pin, int triesLeft) {
+        return switch (triesLeft) {
             case 0 -> PinStanding.LOCKED;
             case 1 -> PinStanding.FINAL_TRY;
             default -> pin.tries() > 0 ? PinStanding.COUNT_LOW : PinStanding.CLEAR;

@@ -10,7 +10,21 @@ import java.util.List;
  * @param keys the secret and private keys among the token's objects
  */
 public record TokenDetails(
-        TokenDescription description, int keys, PinStatus userPin, PinStatus soPin, LimitWarnings limits) {
+        TokenDescription description,
+        int keys,
+        PinStatus userPin,
+        PinStatus soPin,
+        LimitWarnings limits,
+        boolean isUnattended,
+        List<ApplicationPinStatus> applicationPins) {
+    public TokenDetails {
+        applicationPins = List.copyOf(applicationPins);
+    }
+
+    /** @param triesLeft 0 if the PIN is locked or revoked */
+    public record ApplicationPinStatus(
+            OwnerId owner, String application, boolean isRevoked, int failures, int triesLeft) {}
+
     /**
      * @param triesLeft the failed attempts after which the PIN is locked for everyone
      * @param owners those with failed attempts since their last success

@@ -71,6 +71,7 @@ import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.RotationCommand;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.DailyCounts;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
@@ -358,6 +359,13 @@ public final class MessageRegistry {
             new Entry(942, LoginSecretService.Reply.class),
             new Entry(943, TokenMessage.NeedsLoginSecret.class));
 
+    /** 980 to 999: unattended tokens. */
+    private static final List<Entry> UNATTENDED = List.of(
+            new Entry(980, TokenMessage.LogInWithoutPin.class), new Entry(981, TokenMessage.SetUnattended.class),
+            new Entry(982, TokenMessage.SetApplicationPin.class), new Entry(983, TokenMessage.RestrictUnattended.class),
+            new Entry(984, UnattendedChange.Disabled.class), new Entry(985, UnattendedChange.PinRevoked.class),
+            new Entry(986, UnattendedChange.PinRemoved.class), new Entry(987, TokenDetails.ApplicationPinStatus.class));
+
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,
                     ROUTING,
@@ -369,6 +377,7 @@ public final class MessageRegistry {
                     LIMITS,
                     ROTATION,
                     BACKUPS,
+                    UNATTENDED,
                     LOGIN_SECRETS)
             .flatMap(List::stream)
             .toList());

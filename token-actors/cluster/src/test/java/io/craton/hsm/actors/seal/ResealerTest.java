@@ -131,7 +131,7 @@ class ResealerTest {
             Resealer seals = new Resealer(key);
             TokenState state = state(key);
             assertThat(seals.next(state, false)).isEqualTo(new Decision.Accepted<>(List.of(), Result.NOTHING));
-            TokenEvent snapshot = new TokenEvent.SealedAgain(List.of(), Optional.empty());
+            TokenEvent snapshot = new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty());
             assertThat(seals.next(state, true)).isEqualTo(new Decision.Accepted<>(List.of(snapshot), Result.NOTHING));
             replace(key);
             assertThat(Resealer.hasSealed(seals.next(state, true))).isTrue();

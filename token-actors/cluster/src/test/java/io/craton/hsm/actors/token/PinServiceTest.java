@@ -325,9 +325,9 @@ class PinServiceTest {
         service.changePin(
                 host.state,
                 new TokenMessage.ChangePin(
-                        next(), session, sealed("right pin"), sealed("another pin"), reply.getRef()));
+                        next(), session, sealed("right pin"), sealed("another pin"), true, reply.getRef()));
         Cause login = new Cause(new RequestId(APPLICATION, sequence + 1), 0);
-        host.happened(new TokenEvent.LoggedIn(login, Role.SECURITY_OFFICER, Octets.ofHex("10c1")));
+        host.happened(new TokenEvent.LoggedIn(login, Role.SECURITY_OFFICER, Octets.ofHex("10c1"), false));
         busy.getFirst().end();
 
         host.runLongWork();

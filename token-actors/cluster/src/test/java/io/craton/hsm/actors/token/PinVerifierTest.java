@@ -45,7 +45,7 @@ class PinVerifierTest {
     private final TokenState loggedIn = TokenMachine.evolve(
             loggedOut,
             new TokenEvent.LoggedIn(
-                    CAUSE, Role.SECURITY_OFFICER, vault.loginKeys().seal(loginKey, CRYPTO)));
+                    CAUSE, Role.SECURITY_OFFICER, vault.loginKeys().seal(loginKey, CRYPTO), false));
 
     private WrappedSecret wrap(String pin) {
         try (Secret secret = secret(pin)) {
@@ -60,7 +60,8 @@ class PinVerifierTest {
 
     private Optional<DataKey> open(TokenState state, String pin) {
         try (Secret secret = secret(pin)) {
-            return verifier.open(state, Role.SECURITY_OFFICER, secret);
+            return verifier.open(
+                    state, Role.SECURITY_OFFICER, CAUSE.request().application().owner(), secret);
         }
     }
 

@@ -57,6 +57,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.token.WrappedSecret;
 import io.craton.hsm.core.usage.DailyCounts;
 import io.craton.hsm.core.usage.KeyHistory;
@@ -164,6 +165,9 @@ class TravellingMessagesTest {
                 new TokenCommand.InitializeToken(CAUSE, true, "label", "serial", wrapped),
                 new TokenCommand.CountPinTry(CAUSE, new TokenCommand.PinUse.ForInitialization()),
                 new TokenCommand.FailPinTry(CAUSE),
+                new TokenCommand.LogInWithoutPin(CAUSE, SESSION, BLOB),
+                new TokenCommand.ChangeUnattended(CAUSE, "serial", new UnattendedChange.Enabled(BLOB)),
+                new TokenCommand.RestrictUnattended(new UnattendedChange.Disabled(), CAUSE.request()),
                 new TokenCommand.CreateToken(CAUSE, "", "label", "serial", 0, wrapped, wrapped),
                 new TokenCommand.LogIn(CAUSE, SESSION, Role.USER, BLOB),
                 new TokenCommand.LogInForUse(CAUSE, SESSION, OBJECT, 7, 1_000),
@@ -199,7 +203,15 @@ class TravellingMessagesTest {
                 new TokenMessage.LogInForUse(CAUSE, SESSION, OBJECT, 7, BLOB, replyTo),
                 new TokenMessage.LendKey(APPLICATION, SESSION, OBJECT, 7, replyTo),
                 new TokenMessage.SetUserPin(CAUSE, SESSION, BLOB, replyTo),
-                new TokenMessage.ChangePin(CAUSE, SESSION, BLOB, Octets.EMPTY, replyTo),
+                new TokenMessage.ChangePin(CAUSE, SESSION, BLOB, Octets.EMPTY, true, replyTo),
+                new TokenMessage.LogInWithoutPin(CAUSE, SESSION, replyTo),
+                new TokenMessage.SetUnattended(CAUSE, "serial", BLOB, true, replyTo),
+                new TokenMessage.SetApplicationPin(CAUSE, "serial", BLOB, APPLICATION.owner(), "web", BLOB, replyTo),
+                new TokenMessage.RestrictUnattended(CAUSE, new UnattendedChange.Disabled(), replyTo),
+                new TokenMessage.RestrictUnattended(
+                        CAUSE, new UnattendedChange.PinRevoked(APPLICATION.owner(), "web"), replyTo),
+                new TokenMessage.RestrictUnattended(
+                        CAUSE, new UnattendedChange.PinRemoved(APPLICATION.owner()), replyTo),
                 new TokenMessage.ChangeAttributes(CAUSE, SESSION, OBJECT, ATTRIBUTES, replyTo),
                 new TokenMessage.View(Optional.empty(), replyTo),
                 new TokenMessage.ListSlots(replyTo),
@@ -334,7 +346,9 @@ class TravellingMessagesTest {
                         new TokenDetails.PinStatus(
                                 7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),
                         new TokenDetails.PinStatus(10, List.of()),
-                        new LimitWarnings(List.of(OBJECT), List.of()))),
+                        new LimitWarnings(List.of(OBJECT), List.of()),
+                        true,
+                        List.of(new TokenDetails.ApplicationPinStatus(APPLICATION.owner(), "web", false, 1, 4)))),
                 new TokenReply.Applications(
                         List.of(new ApplicationView(APPLICATION, Optional.of(Role.USER), List.of("n2"), 3, 2)), true),
                 new TokenReply.Sessions(List.of(new SessionEntry(SESSION, APPLICATION, true)), false),

@@ -59,6 +59,7 @@ enum ApplicationService {
             Map.of(PIN, "W", PIN_KEY, "GEZ", DATA_KEY, "E"),
             "Login",
             "LoginForUse",
+            "LoginWithoutPin",
             "Logout"),
     INITIALISE(
             "Initialise a token",

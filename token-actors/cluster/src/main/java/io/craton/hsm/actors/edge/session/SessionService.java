@@ -8,6 +8,7 @@ import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -172,10 +173,16 @@ public final class SessionService {
                         return Outcome.refused(Fault.PIN_LEN_RANGE);
                     }
                     Octets sealedOld = transit.seal(oldPin, SealContext.ofPin(slot));
-                    return change(
+                    // Changing a PIN that applications share would lock out the others.
+                    boolean mayChangeShared = call.access().policy().permitsAny(Right.SO, slot);
+                    Outcome<Outcome.Unit> changed = change(
                             call,
                             slot,
-                            replyTo -> new TokenMessage.ChangePin(cause(call), session, sealedOld, sealedNew, replyTo));
+                            replyTo -> new TokenMessage.ChangePin(
+                                    cause(call), session, sealedOld, sealedNew, mayChangeShared, replyTo));
+                    return changed.equals(Outcome.refused(Fault.ACTION_PROHIBITED))
+                            ? call.access().deny(Denial.SO_NOT_GRANTED, Fault.ACTION_PROHIBITED)
+                            : changed;
                 }));
     }
 
@@ -296,6 +303,12 @@ public final class SessionService {
             Octets blob = transit.seal(pin, SealContext.ofPin(slot));
             return change(call, slot, replyTo -> message.apply(blob, replyTo));
         });
+    }
+
+    public Outcome<Outcome.Unit> loginWithoutPin(Call call, SessionHandle session) {
+        return inSlotOf(
+                session,
+                slot -> change(call, slot, replyTo -> new TokenMessage.LogInWithoutPin(cause(call), session, replyTo)));
     }
 
     public Outcome<Outcome.Unit> logout(Call call, SessionHandle session) {
