@@ -17,6 +17,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.crypto.CryptoModule;
@@ -335,6 +337,43 @@ class ArchitectureTest {
                 .haveSimpleNameNotEndingWith("Answers")
                 .should()
                 .callMethod(Arrays.class, "equals", byte[].class, byte[].class)
+                .check(classes);
+    }
+
+    @Test
+    void keepsTheServicesBehindTheAuditLogInTheWiring() {
+        noClasses()
+                .that(not(nameMatching(".*\\.(HsmNode|Edge|ServingParts|NodeAudit)")))
+                .should()
+                .accessTargetWhere(describe(
+                        "a part of the chain is obtained or made",
+                        access -> access.getName().equals("service")
+                                ? access.getTargetOwner().getName().matches(".*\\.(HsmNode|Edge)")
+                                : access.getName().equals("<init>")
+                                        && access.getTargetOwner().isAssignableTo(HsmService.class)
+                                        && !access.getOriginOwner().isAssignableTo(HsmService.class)))
+                .check(classes);
+    }
+
+    @Test
+    void keepsTheRightsOfOperatorsAndNodesFromApplications() {
+        noClasses()
+                .that(not(nameMatching(".*\\.(ApiCall|Principal(\\$.*)?|AccessPolicy)")))
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "an operator or an unrestricted policy is made",
+                                access -> access.getTarget()
+                                        .getFullName()
+                                        .matches(
+                                                ".*\\.(Principal\\.operator\\(.*|Principal\\$Operator\\.<init>.*|AccessPolicy\\.UNRESTRICTED)")))
+                .check(classes);
+        noClasses()
+                .that(resideInAnyPackage(ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console.."))
+                .should()
+                .accessField(Principal.class, "NODE")
+                .orShould()
+                .dependOnClassesThat(equivalentTo(Principal.Node.class))
                 .check(classes);
     }
 

@@ -86,7 +86,7 @@ public final class RegistryResource {
      * @param application absent if it was deleted
      * @param unconfirmedNodes the nodes that have not confirmed that the change is in effect
      * @param sessionsClosed only for a revocation: whether every token has confirmed the end of the sessions
-     * @param words what is in effect, in sentences
+     * @param words what is in effect, in sentences, with a hint if a new grant matches no key
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ApplicationChanged(
@@ -271,9 +271,15 @@ public final class RegistryResource {
                         application.map(ApplicationEntry::of).orElse(null),
                         unconfirmed,
                         sessionsClosed,
-                        words(unconfirmed, sessionsClosed)));
+                        words(unconfirmed, sessionsClosed) + hint(command, call)));
             }
         });
+    }
+
+    private String hint(ApplicationCommand command, ApiCall<?> call) {
+        return command instanceof ApplicationCommand.AddGrant(String _, Grant grant)
+                ? GrantHint.of(access, call, grant).map(hint -> " " + hint).orElse("")
+                : "";
     }
 
     private boolean evict(RegisteredApplication application, ApiCall<?> call) {

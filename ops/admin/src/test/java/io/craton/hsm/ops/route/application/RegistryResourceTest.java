@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -21,9 +23,14 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.RouteResult;
@@ -40,6 +47,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,6 +121,38 @@ class RegistryResourceTest {
 
         assertThat(first.read().find("payer").orElseThrow().policy().grants())
                 .containsExactly(Grant.parse("slot=0 keys=all allow=use"));
+    }
+
+    @Test
+    void acceptsAGrantThatMatchesNoKeyWithAHint() {
+        SlotId slot = new SlotId(1);
+        fixture.node.initialize(slot, "payments");
+        fixture.admin.allSlotsAnswer = true;
+        OperatorApplication owner = new OperatorApplication(fixture.hsm, new OperatorId("test", "owner"));
+        Supplier<Call> calls =
+                () -> owner.next(Principal.operator("test:owner"), System.nanoTime() + PATIENCE.toNanos());
+        Template object = Template.of(Attributes.builder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.PRIVATE, false)
+                .put(AttributeType.LABEL, Octets.ofHex("777777"))
+                .build());
+        assertThat(fixture.hsm
+                        .ask(calls.get(), new HsmRequest.OpenSession(slot, true))
+                        .flatMap(session -> fixture.hsm.ask(calls.get(), new HsmRequest.CreateObject(session, object)))
+                        .isDone())
+                .isTrue();
+        changed(AdminOperation.APPLICATION_CREATE, named("hinted"), "");
+        UnaryOperator<String> grant =
+                text -> changed(AdminOperation.APPLICATION_GRANT, new GrantRequest(text), "hinted")
+                        .words();
+
+        // A busy machine may miss the time for a hint.
+        for (String text : List.of("slot=1 label=wwww", "slot=1 label=x*", "slot=0 label=www")) {
+            await().atMost(PATIENCE).until(() -> grant.apply(text).contains("No key matches this grant"));
+        }
+        assertThat(grant.apply("slot=1 label=www")).doesNotContain("matches");
+        assertThat(grant.apply("slot=all label=w*")).doesNotContain("matches");
     }
 
     @AfterEach
