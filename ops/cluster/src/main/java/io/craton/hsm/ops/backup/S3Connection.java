@@ -9,7 +9,6 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.config.BackupSettings;
-import io.craton.hsm.ops.config.FileChecks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,8 +17,6 @@ import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -49,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 final class S3Connection implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 2 * BackupStore.MAX_READ_BYTES;
-    private static final int MAX_CREDENTIALS_BYTES = 16 * 1024;
     private static final int ATTEMPTS = 3;
     private static final long RETRY_MILLIS = 500;
 
@@ -59,14 +55,12 @@ final class S3Connection implements AutoCloseable {
     /** An error response contains the access key and the signed request, so only its code is shown. */
     private static final Pattern ERROR_CODE = Pattern.compile("<Code>([A-Za-z]{1,64})</Code>");
 
-    private static final Pattern CREDENTIAL = Pattern.compile("(?m)^[ \\t]*(aws_[a-z_]+)[ \\t]*=[ \\t]*([!-~]+)\\s*$");
-
     private final BackupSettings.S3 settings;
     private final HttpClient http;
     private final Client client;
 
     S3Connection(BackupSettings.S3 settings) throws IOException {
-        Credentials credentials = credentials(settings.credentialsFile());
+        Credentials credentials = S3Credentials.read(settings.credentialsFile());
         this.settings = settings;
         this.http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
@@ -83,28 +77,6 @@ final class S3Connection implements AutoCloseable {
                 .retryInitialInterval(RETRY_MILLIS, TimeUnit.MILLISECONDS)
                 .retryException(_ -> !Thread.currentThread().isInterrupted())
                 .build();
-    }
-
-    private static Credentials credentials(Path file) throws IOException {
-        Optional<String> problem = FileChecks.secret(file);
-        if (problem.isPresent()) {
-            throw new IOException(problem.get());
-        }
-        Map<String, String> values = new HashMap<>();
-        try (InputStream in = Files.newInputStream(file)) {
-            CREDENTIAL
-                    .matcher(new String(in.readNBytes(MAX_CREDENTIALS_BYTES), StandardCharsets.US_ASCII))
-                    .results()
-                    .forEach(line -> values.putIfAbsent(line.group(1), line.group(2)));
-        }
-        String id = values.get("aws_access_key_id");
-        String secret = values.get("aws_secret_access_key");
-        String token = values.get("aws_session_token");
-        if (id == null || secret == null) {
-            throw new IOException(
-                    file + " must have the lines aws_access_key_id = ... and aws_secret_access_key = ...");
-        }
-        return token == null ? Credentials.of(id, secret) : Credentials.of(id, secret, token);
     }
 
     private static SSLContext tls(Optional<Path> authorities) throws IOException {
