@@ -15,7 +15,8 @@ import java.util.List;
  *
  * <p>As text it is {@code craton-share1-SET-TT-NN-VALUE-CHECK}: the ID of the set (8 bytes), the threshold and the
  * number (two decimal digits each), the value (32 bytes), and the first 4 bytes of the SHA-256 digest of all text
- * before {@code CHECK}. Bytes are in hexadecimal. Case and white space are ignored, so it can be typed from paper.
+ * before {@code CHECK}. Bytes are in hexadecimal. Case, white space and a byte order mark are ignored, so it can
+ * be typed from paper.
  */
 public final class Share implements AutoCloseable {
     /** Allows for generous white space. */
@@ -28,6 +29,7 @@ public final class Share implements AutoCloseable {
     private static final int VALUE_AT = NUMBER_AT + 3;
     private static final int CHECK_AT = VALUE_AT + 2 * ShareSet.SECRET_BYTES + 1;
     private static final int TEXT_BYTES = CHECK_AT + 2 * CHECK_BYTES;
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
     private static final HexFormat HEX = HexFormat.of();
 
     private final Octets set;
@@ -93,12 +95,32 @@ public final class Share implements AutoCloseable {
         }
         byte[] line = new byte[TEXT_BYTES + 1];
         int length = 0;
-        for (byte character : text) {
-            if (!Character.isWhitespace(character) && length < line.length) {
-                line[length++] = (byte) (character | 0x20); // lower case; digits and '-' already have this bit
+        int mark = BYTE_ORDER_MARK.length;
+        boolean hasMark = text.length >= mark && Arrays.equals(text, 0, mark, BYTE_ORDER_MARK, 0, mark);
+        for (int i = hasMark ? mark : 0; i < text.length && length < line.length; i++) {
+            if (!Character.isWhitespace(text[i])) {
+                line[length++] = (byte) (text[i] | 0x20); // lower case; digits and '-' already have this bit
             }
         }
         return line;
+    }
+
+    /**
+     * Whether the text is the beginning of a share, so that a reader of lines must add the next one.
+     *
+     * @param text in UTF-8; the caller wipes it
+     */
+    public static boolean isUnfinished(byte[] text) {
+        try {
+            byte[] line = normalised(text);
+            byte[] prefix = PREFIX.getBytes(StandardCharsets.US_ASCII);
+            boolean isUnfinished =
+                    Arrays.equals(line, 0, prefix.length, prefix, 0, prefix.length) && line[TEXT_BYTES - 1] == 0;
+            wipe(line);
+            return isUnfinished;
+        } catch (InvalidShareException tooLong) {
+            return false;
+        }
     }
 
     private boolean hasText(byte[] line) {

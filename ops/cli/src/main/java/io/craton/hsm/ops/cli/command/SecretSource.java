@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.command;
 
+import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.program.ExitCode;
@@ -102,16 +103,35 @@ public final class SecretSource {
         if (typed == null || typed.length == 0) {
             throw new CliException(ExitCode.USAGE, name + " was not entered");
         }
-        return typed;
+        return withRestOfShare(console, typed);
     }
 
-    /** Reads the first line one byte at a time, so that the rest of the stream remains for the next reader. */
+    /** The further lines of a pasted share would otherwise go to the shell. An empty line ends the entry. */
+    private static char[] withRestOfShare(Console console, char[] typed) {
+        ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(typed));
+        boolean isUnfinished = isUnfinishedShare(encoded.array(), encoded.limit());
+        Arrays.fill(encoded.array(), (byte) 0);
+        char[] more = isUnfinished ? console.readPassword("Rest of the share: ") : null;
+        if (more == null || more.length == 0) {
+            return typed;
+        }
+        char[] both = Arrays.copyOf(typed, typed.length + more.length);
+        System.arraycopy(more, 0, both, typed.length, more.length);
+        Arrays.fill(typed, '\0');
+        Arrays.fill(more, '\0');
+        return withRestOfShare(console, both);
+    }
+
+    /**
+     * Reads the first line one byte at a time, so that the rest of the stream remains for the next reader. A share may
+     * be wrapped over several lines.
+     */
     private static byte[] line(InputStream in) throws IOException, CliException {
         byte[] bytes = new byte[MAX_BYTES + 1];
         int length = 0;
         try {
             int next = in.read();
-            while (next >= 0 && next != '\n') {
+            while (next >= 0 && (next != '\n' || isUnfinishedShare(bytes, length))) {
                 if (length == MAX_BYTES) {
                     throw new CliException(
                             ExitCode.USAGE, "a PIN or password must not be longer than " + MAX_BYTES + " bytes");
@@ -122,6 +142,15 @@ public final class SecretSource {
             return Arrays.copyOf(bytes, length > 0 && bytes[length - 1] == '\r' ? length - 1 : length);
         } finally {
             Arrays.fill(bytes, (byte) 0);
+        }
+    }
+
+    private static boolean isUnfinishedShare(byte[] bytes, int length) {
+        byte[] text = Arrays.copyOf(bytes, length);
+        try {
+            return Share.isUnfinished(text);
+        } finally {
+            Arrays.fill(text, (byte) 0);
         }
     }
 
