@@ -19,6 +19,7 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule.Occasion;
 import io.craton.hsm.core.object.rules.KeyPairAttributes.Wanted;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
+import java.util.List;
 import java.util.Optional;
 
 /** Templates of C_GenerateKey and C_GenerateKeyPair (PKCS#11 3.2, section 5.18). */
@@ -33,6 +34,12 @@ public final class KeyGeneration {
     public static final int MIN_EXPONENT_BITS = 17;
 
     static final int MAX_EXPONENT_BITS = 256;
+
+    private static final List<AttributeType> PAIR_PARAMETERS = List.of(
+            AttributeType.EC_PARAMS,
+            AttributeType.PARAMETER_SET,
+            AttributeType.MODULUS_BITS,
+            AttributeType.PUBLIC_EXPONENT);
 
     private KeyGeneration() {}
 
@@ -76,9 +83,28 @@ public final class KeyGeneration {
         }
         KeyType type = keyType.get();
         return key(mechanism, publicTemplate, ObjectClass.PUBLIC_KEY, type)
-                .flatMap(publicKey -> key(mechanism, privateTemplate, ObjectClass.PRIVATE_KEY, type)
+                .flatMap(publicKey -> withoutRepeated(type, publicKey, privateTemplate)
+                        .flatMap(own -> key(mechanism, own, ObjectClass.PRIVATE_KEY, type))
                         .flatMap(privateKey -> wanted(mechanism, type, publicKey, privateKey)
                                 .map(wanted -> pair(publicKey, privateKey, wanted))));
+    }
+
+    /**
+     * The parameters of a pair belong in the template of the public key, but some clients repeat them in the other one.
+     * Removes them there, and refuses values that differ. The result shares the key material of {@code privateKey}.
+     */
+    private static Outcome<Template> withoutRepeated(KeyType keyType, Attributes publicKey, Template privateKey) {
+        Attributes given = privateKey.attributes();
+        Attributes.Builder rest = given.toBuilder();
+        for (AttributeType type : PAIR_PARAMETERS) {
+            if (given.has(type) && publicKey.has(type)) {
+                if (!KeyFacts.agree(keyType, type, publicKey, given)) {
+                    return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
+                }
+                rest.remove(type);
+            }
+        }
+        return Outcome.done(Template.of(rest.build(), privateKey.keyMaterial()));
     }
 
     private static Outcome<Attributes> key(

@@ -78,7 +78,8 @@ public final class ObjectRules {
     /**
      * As {@link #withFacts}, for an imported key.
      *
-     * <p>Refused: ATTRIBUTE_VALUE_INVALID if the template has the CKA_PUBLIC_KEY_INFO of another key.
+     * <p>Refused: ATTRIBUTE_VALUE_INVALID if the template has the CKA_PUBLIC_KEY_INFO of another key;
+     * TEMPLATE_INCONSISTENT if it has another modulus, exponent, curve or parameter set.
      */
     public static Outcome<Attributes> withCheckedFacts(Attributes key, Attributes facts) {
         return KeyFacts.checked(key, facts);

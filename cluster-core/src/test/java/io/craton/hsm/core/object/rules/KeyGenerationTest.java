@@ -79,6 +79,25 @@ final class KeyGenerationTest {
                 .orElseGet(() -> mechanism == Mechanism.EC_KEY_PAIR_GEN ? ec(NamedCurve.P_256) : rsa(2048));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = "(EC|ML|SLH|RSA_PKCS|CRATON).*KEY_PAIR_GEN", mode = EnumSource.Mode.MATCH_ALL)
+    void acceptsTheSameParametersInBothTemplates(Mechanism mechanism) {
+        assertThat(done(ObjectRules.generatedKeyPair(mechanism, parameters(mechanism), parameters(mechanism))))
+                .isEqualTo(done(pair(mechanism)));
+    }
+
+    @Test
+    void refusesTemplatesWithDifferentParameters() {
+        assertThat(ObjectRules.generatedKeyPair(Mechanism.EC_KEY_PAIR_GEN, ec(NamedCurve.P_256), ec(NamedCurve.P_384)))
+                .isEqualTo(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
+        assertThat(ObjectRules.generatedKeyPair(
+                        Mechanism.ML_DSA_KEY_PAIR_GEN,
+                        parameters(Mechanism.ML_DSA_KEY_PAIR_GEN),
+                        Template.of(OctetKeyRulesTest.parameters(ParameterSet.ML_DSA_87)
+                                .build())))
+                .isEqualTo(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
+    }
+
     @Test
     void aGeneratedKeyRecordsItsMechanism() {
         Attributes key = done(ObjectRules.generatedSecretKey(Mechanism.AES_KEY_GEN, length(32)));

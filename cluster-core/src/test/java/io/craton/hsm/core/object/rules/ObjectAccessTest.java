@@ -8,6 +8,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -122,5 +123,17 @@ final class ObjectAccessTest {
                 .build();
         assertThat(ObjectRules.withCheckedFacts(other, facts))
                 .isEqualTo(Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID));
+    }
+
+    @Test
+    void anUnwrappedKeyMustBeOnTheCurveThatItsTemplateNames() {
+        Attributes key = object(Kind.EC_PRIVATE).toBuilder()
+                .put(AttributeType.EC_PARAMS, NamedCurve.P_256.ecParams())
+                .build();
+        Attributes facts = Attributes.builder()
+                .put(AttributeType.EC_PARAMS, NamedCurve.P_384.ecParams())
+                .build();
+
+        assertThat(ObjectRules.withCheckedFacts(key, facts)).isEqualTo(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
     }
 }
