@@ -10,15 +10,17 @@ public final class Der {
     public static final int INTEGER = 0x02;
     public static final int BIT_STRING = 0x03;
     public static final int OCTET_STRING = 0x04;
+    public static final int NULL = 0x05;
     public static final int OBJECT_IDENTIFIER = 0x06;
     public static final int UTF8_STRING = 0x0c;
     public static final int SEQUENCE = 0x30;
     public static final int SET = 0x31;
     public static final int CONTEXT_0 = 0xa0;
     public static final int CONTEXT_1 = 0xa1;
+    public static final int CONTEXT_2 = 0xa2;
     public static final int CONTEXT_0_PRIMITIVE = 0x80;
 
-    /** The input is not the expected DER. */
+    /** The input is not the expected DER. The message is a clause for operators. */
     public static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -127,13 +129,17 @@ public final class Der {
             this.end = end;
         }
 
+        private static MalformedException damaged(String detail) {
+            return new MalformedException("the encoding is damaged or of an unknown kind (" + detail + ")");
+        }
+
         public boolean hasMore() {
             return position < end;
         }
 
         public void requireEnd() throws MalformedException {
             if (hasMore()) {
-                throw new MalformedException("trailing bytes");
+                throw damaged("it has trailing bytes");
             }
         }
 
@@ -144,7 +150,7 @@ public final class Der {
         /** Enters the next element, which must have {@code tag}. */
         public Reader enter(int tag) throws MalformedException {
             if (!nextIs(tag)) {
-                throw new MalformedException("expected tag " + tag);
+                throw damaged("a field is missing or has the wrong type");
             }
             position++;
             int length = readLength();
@@ -160,28 +166,28 @@ public final class Der {
             }
             int count = first & 0x7f;
             if (count == 0 || count > 3) {
-                throw new MalformedException("length form");
+                throw damaged("a length is invalid");
             }
             int length = 0;
             for (int i = 0; i < count; i++) {
                 length = length << 8 | next();
             }
             if (lengthBytes(length) != count + 1) {
-                throw new MalformedException("length not minimal");
+                throw damaged("a length is invalid");
             }
             return require(length);
         }
 
         private int next() throws MalformedException {
             if (!hasMore()) {
-                throw new MalformedException("truncated");
+                throw damaged("it is truncated");
             }
             return bytes[position++] & 0xff;
         }
 
         private int require(int length) throws MalformedException {
             if (length > end - position) {
-                throw new MalformedException("truncated");
+                throw damaged("it is truncated");
             }
             return length;
         }
@@ -201,11 +207,11 @@ public final class Der {
             Reader inner = enter(INTEGER);
             int length = inner.end - inner.position;
             if (length == 0 || bytes[inner.position] < 0) {
-                throw new MalformedException("integer is empty or negative");
+                throw damaged("a number is empty or negative");
             }
             if (length > 1 && bytes[inner.position] == 0) {
                 if (bytes[inner.position + 1] >= 0) {
-                    throw new MalformedException("integer not minimal");
+                    throw damaged("a number has leading zeros");
                 }
                 inner.position++;
             }

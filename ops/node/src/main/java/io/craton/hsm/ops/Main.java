@@ -1,6 +1,7 @@
 package io.craton.hsm.ops;
 
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.ProgramArguments;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import picocli.CommandLine;
@@ -23,13 +24,13 @@ public final class Main {
 
     /** Runs one command and returns its exit code. */
     static int execute(String... arguments) {
-        return new CommandLine(new Main())
+        CommandLine program = new CommandLine(new Main())
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     // Our I/O errors have self-contained messages; for other exceptions, print the type too.
                     command.getErr()
                             .println("craton: " + (failure instanceof IOException ? failure.getMessage() : failure));
                     return ExitCode.FAILED;
-                })
-                .execute(arguments);
+                });
+        return ProgramArguments.execute(program, arguments);
     }
 }

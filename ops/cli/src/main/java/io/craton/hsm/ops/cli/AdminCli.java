@@ -32,6 +32,7 @@ import io.craton.hsm.ops.cli.operator.OperatorCommands;
 import io.craton.hsm.ops.cli.token.PinCommands;
 import io.craton.hsm.ops.cli.token.TokenCommands;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.ProgramArguments;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.program.UnknownCommand;
 import java.nio.file.Files;
@@ -149,7 +150,7 @@ public final class AdminCli implements GlobalOptions {
 
     public static void main(String[] arguments) {
         prepareHandshake();
-        System.exit(commandLine(List.of(arguments)).execute(arguments));
+        System.exit(ProgramArguments.execute(commandLine(List.of(arguments)), arguments));
     }
 
     /**

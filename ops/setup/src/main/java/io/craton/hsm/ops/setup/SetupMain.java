@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.ProgramArguments;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.program.UnknownCommand;
 import io.craton.hsm.ops.setup.commands.CaCommands;
@@ -60,7 +61,7 @@ public final class SetupMain {
     }
 
     public static void main(String[] arguments) {
-        System.exit(commandLine(arguments).execute(arguments));
+        System.exit(ProgramArguments.execute(commandLine(arguments), arguments));
     }
 
     /** Builds only the command that {@code arguments} name, or all if they name none, because building takes time. */

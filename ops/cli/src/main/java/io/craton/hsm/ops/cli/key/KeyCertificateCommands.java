@@ -40,7 +40,7 @@ final class KeyCertificateCommands {
 
         final int sign(AdminOperation operation, RequestBody body, String field) throws CliException {
             key.check();
-            body.put("subject", subject).put("names", String.join(",", names));
+            body.put("subject", subject).put("names", String.join(" ", names));
             return login.within(client(), (client, session) -> {
                 JsonNode signed = client.send(operation, body, session, key.handle(client, session));
                 print(signed, () -> signed.path(field).asText());
