@@ -128,13 +128,15 @@ public final class SubjectName {
                 .filter(type ->
                         type.identifier.equals(bare) || type.names.stream().anyMatch(bare::equalsIgnoreCase))
                 .findFirst()
-                .or(() -> Optional.of(bare).filter(IDENTIFIER.asMatchPredicate()).map(it -> new Type(it, Syntax.TEXT)))
+                .or(() ->
+                        Optional.of(bare).filter(IDENTIFIER.asMatchPredicate()).map(it -> new Type(it, Syntax.TEXT)))
                 .orElseThrow(() -> new InvalidNameException("The subject has the unknown attribute \"" + name
                         + "\". Use its object identifier, as in 2.5.4.3=www.example.com."));
     }
 
     /** @param value text, or the encoding itself if it was given in hexadecimal after a number sign */
-    private static byte[] encode(String name, Syntax syntax, Object value) throws InvalidNameException, Der.MalformedException {
+    private static byte[] encode(String name, Syntax syntax, Object value)
+            throws InvalidNameException, Der.MalformedException {
         if (value instanceof byte[] encoded) {
             Der.Reader reader = new Der.Reader(encoded);
             reader.enter(encoded.length == 0 ? 0 : Byte.toUnsignedInt(encoded[0]));

@@ -24,13 +24,11 @@ public final class Main {
 
     /** Runs one command and returns its exit code. */
     static int execute(String... arguments) {
-        CommandLine program = new CommandLine(new Main())
-                .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    // Our I/O errors have self-contained messages; for other exceptions, print the type too.
-                    command.getErr()
-                            .println("craton: " + (failure instanceof IOException ? failure.getMessage() : failure));
-                    return ExitCode.FAILED;
-                });
+        CommandLine program = new CommandLine(new Main()).setExecutionExceptionHandler((failure, command, parsed) -> {
+            // Our I/O errors have self-contained messages; for other exceptions, print the type too.
+            command.getErr().println("craton: " + (failure instanceof IOException ? failure.getMessage() : failure));
+            return ExitCode.FAILED;
+        });
         return ProgramArguments.execute(program, arguments);
     }
 }

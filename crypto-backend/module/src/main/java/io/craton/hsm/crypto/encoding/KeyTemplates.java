@@ -2,7 +2,6 @@ package io.craton.hsm.crypto.encoding;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -12,20 +11,32 @@ import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.crypto.memory.Secrets;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * Turns encoded keys and certificates into the attributes that C_CreateObject takes. It checks only the encoding; the
  * token validates the keys. The messages of exceptions are for operators, and quote no content.
  */
 public final class KeyTemplates {
-    private static final Octets RSA = Octets.ofHex("06092a864886f70d010101");
-    private static final Octets EC = Octets.ofHex("06072a8648ce3d0201");
     private static final long CKC_X_509 = 0;
+    private static final int CONTEXT_1_PRIMITIVE = 0x81;
+
+    /** The longest key material is that of ML-DSA-87. */
+    private static final int MAX_PART_BYTES = ParameterSet.ML_DSA_87.privateBytes();
+
+    /** The secret numbers of an RSAPrivateKey, in encoding order. */
+    private static final List<AttributeType> RSA_SECRETS = List.of(
+            AttributeType.PRIVATE_EXPONENT,
+            AttributeType.PRIME_1,
+            AttributeType.PRIME_2,
+            AttributeType.EXPONENT_1,
+            AttributeType.EXPONENT_2,
+            AttributeType.COEFFICIENT);
 
     private KeyTemplates() {}
 
@@ -36,16 +47,11 @@ public final class KeyTemplates {
             return stateful.get().template();
         }
         Der.Reader fields = new Der.Reader(info).enter(Der.SEQUENCE);
-        Attributes kind = algorithm(fields.enter(Der.SEQUENCE));
-        byte[] bits = fields.enter(Der.BIT_STRING).rest();
-        if (bits.length < 2 || bits[0] != 0) {
-            throw new Der.MalformedException("the public key is empty");
-        }
-        byte[] value = Arrays.copyOfRange(bits, 1, bits.length);
+        Attributes kind = KeyAlgorithm.read(fields.enter(Der.SEQUENCE));
+        byte[] value = publicValue(kind, fields.enter(Der.BIT_STRING));
         Attributes.Builder key = kind.toBuilder().put(ObjectClass.PUBLIC_KEY);
         if (kind.has(AttributeType.EC_PARAMS)) {
-            return key.put(AttributeType.EC_POINT, Octets.wrap(Der.element(Der.OCTET_STRING, value)))
-                    .build();
+            return key.put(AttributeType.EC_POINT, EcCurve.ecPoint(value)).build();
         }
         if (kind.has(AttributeType.PARAMETER_SET)) {
             return key.put(AttributeType.VALUE, Octets.wrap(value)).build();
@@ -56,101 +62,166 @@ public final class KeyTemplates {
                 .build();
     }
 
-    /** The key type and parameters that an AlgorithmIdentifier names. */
-    private static Attributes algorithm(Der.Reader algorithm) throws Der.MalformedException {
-        Octets identifier = Octets.wrap(Der.element(
-                Der.OBJECT_IDENTIFIER, algorithm.enter(Der.OBJECT_IDENTIFIER).rest()));
-        if (identifier.equals(RSA)) {
-            return Attributes.builder().put(KeyType.RSA).build();
+    private static byte[] publicValue(Attributes kind, Der.Reader bitString) throws Der.MalformedException {
+        byte[] bits = bitString.rest();
+        if (bits.length < 2 || bits[0] != 0) {
+            throw new Der.MalformedException("the public key is empty");
         }
-        if (identifier.equals(EC)) {
-            return curve(algorithm);
+        // The hybrid form of a point is the uncompressed one, with the parity of y in its first byte (ANSI X9.62).
+        if (kind.keyType().orElseThrow() == KeyType.EC && bits[1] == (6 | (bits[bits.length - 1] & 1))) {
+            bits[1] = 4;
         }
-        ParameterSet set = ParameterSet.withIdentifier(identifier)
-                .orElseThrow(() -> new Der.MalformedException("the algorithm of the key is not supported"));
-        Attributes.Builder kind = Attributes.builder().put(set.keyType());
-        return (set.isCurve()
-                        ? kind.put(AttributeType.EC_PARAMS, identifier)
-                        : kind.put(AttributeType.PARAMETER_SET, set.number()))
-                .build();
+        return Arrays.copyOfRange(bits, 1, bits.length);
     }
 
-    private static Attributes curve(Der.Reader parameters) throws Der.MalformedException {
-        NamedCurve curve = NamedCurve.of(Octets.wrap(parameters.rest()))
-                .orElseThrow(() -> new Der.MalformedException("the curve of the key is not supported"));
-        return Attributes.builder()
-                .put(KeyType.EC)
-                .put(AttributeType.EC_PARAMS, curve.ecParams())
-                .build();
+    /**
+     * A SubjectPublicKeyInfo as the token encodes it, so that equal keys have equal encodings: with a named curve, an
+     * uncompressed point, and rsaEncryption for every RSA key. One that is invalid or not supported stays as it is.
+     */
+    public static Octets canonical(Octets info) {
+        try {
+            Der.Reader fields = new Der.Reader(info.toByteArray()).enter(Der.SEQUENCE);
+            Attributes kind = KeyAlgorithm.read(fields.enter(Der.SEQUENCE));
+            return info(kind, publicValue(kind, fields.enter(Der.BIT_STRING)));
+        } catch (Der.MalformedException e) {
+            return info;
+        }
+    }
+
+    private static Octets info(Attributes kind, byte[] value) throws Der.MalformedException {
+        KeyType type = kind.keyType().orElseThrow();
+        if (type == KeyType.RSA) {
+            Der.Reader numbers = new Der.Reader(value).enter(Der.SEQUENCE);
+            return Octets.wrap(RsaEncoding.spki(numbers.unsigned(), numbers.unsigned()));
+        }
+        if (type == KeyType.EC) {
+            EcCurve curve = kind.bytes(AttributeType.EC_PARAMS)
+                    .flatMap(EcCurve::ofParams)
+                    .orElseThrow();
+            return Octets.wrap(curve.spki(curve.point(EcCurve.ecPoint(value))
+                    .orElseThrow(() -> new Der.MalformedException("the public key is not a point of its curve"))));
+        }
+        return Octets.wrap(OctetKeyEncoding.spki(kind.parameterSet(type).orElseThrow(), value));
     }
 
     /**
      * The template of a private key in PKCS#8 (RFC 5958), PKCS#1 (RFC 8017, appendix A.1.2) or SEC 1 (RFC 5915). The
-     * caller closes it.
+     * caller closes it. It has every redundant part of the encoding, for the token to check; a public key becomes
+     * CKA_PUBLIC_KEY_INFO.
      *
      * @param label the name of the format in PEM
      */
     public static Template privateKey(String label, byte[] encoded, SecretStore secrets) throws Der.MalformedException {
-        Map<AttributeType, Secret> material = new EnumMap<>(AttributeType.class);
-        BiConsumer<AttributeType, byte[]> keep = (type, value) -> material.put(type, secrets.take(value));
+        Map<AttributeType, byte[]> material = new EnumMap<>(AttributeType.class);
         try {
             Der.Reader key = new Der.Reader(encoded).enter(Der.SEQUENCE);
             Attributes kind = switch (label) {
-                case "PRIVATE KEY" -> pkcs8(key, encoded, keep);
-                case "RSA PRIVATE KEY" -> rsa(key, keep);
-                case "EC PRIVATE KEY" -> curve(scalar(key, keep).enter(Der.CONTEXT_0));
+                case "PRIVATE KEY" -> pkcs8(key, encoded, material);
+                case "RSA PRIVATE KEY" -> rsa(key, material);
+                case "EC PRIVATE KEY" -> ec(Attributes.NONE, key, material);
                 default -> throw new Der.MalformedException("the format " + label + " is not supported");
             };
-            return Template.of(kind.toBuilder().put(ObjectClass.PRIVATE_KEY).build(), material);
-        } catch (Der.MalformedException | RuntimeException e) {
-            material.values().forEach(Secret::close);
-            throw e;
+            return withMaterial(kind.toBuilder().put(ObjectClass.PRIVATE_KEY).build(), material, secrets);
+        } finally {
+            material.values().forEach(Secrets::wipe);
         }
     }
 
-    private static Attributes pkcs8(Der.Reader info, byte[] whole, BiConsumer<AttributeType, byte[]> keep)
+    /** Moves key material from a file into a template, which the caller closes. Wipes the arrays, also on failure. */
+    public static Template withMaterial(Attributes key, Map<AttributeType, byte[]> material, SecretStore secrets)
+            throws Der.MalformedException {
+        Map<AttributeType, Secret> held = new EnumMap<>(AttributeType.class);
+        try {
+            if (material.values().stream().anyMatch(value -> value.length > MAX_PART_BYTES)) {
+                throw new Der.MalformedException("the key is too large");
+            }
+            material.forEach((type, value) -> held.put(type, secrets.take(value)));
+            return Template.of(key, held);
+        } catch (RuntimeException e) {
+            held.values().forEach(Secret::close);
+            throw e;
+        } finally {
+            material.values().forEach(Secrets::wipe);
+        }
+    }
+
+    private static Attributes pkcs8(Der.Reader info, byte[] whole, Map<AttributeType, byte[]> material)
             throws Der.MalformedException {
         info.unsigned();
-        Attributes kind = algorithm(info.enter(Der.SEQUENCE));
-        KeyType type = kind.keyType().orElseThrow();
+        Attributes key = KeyAlgorithm.read(info.enter(Der.SEQUENCE));
+        Der.Reader content = info.enter(Der.OCTET_STRING);
+        KeyType type = key.keyType().orElseThrow();
         if (type == KeyType.RSA) {
-            return rsa(info.enter(Der.OCTET_STRING).enter(Der.SEQUENCE), keep);
+            key = joined(key, rsa(content.enter(Der.SEQUENCE), material));
+        } else if (type == KeyType.EC) {
+            key = ec(key, content.enter(Der.SEQUENCE), material);
+        } else {
+            try (OctetKeyEncoding.Parts parts = OctetKeyEncoding.parse(whole)) {
+                parts.seed().ifPresent(seed -> material.put(AttributeType.SEED, seed.clone()));
+                parts.value().ifPresent(value -> material.put(AttributeType.VALUE, value.clone()));
+            }
         }
-        if (type == KeyType.EC) {
-            scalar(info.enter(Der.OCTET_STRING).enter(Der.SEQUENCE), keep);
-            return kind;
+        if (info.nextIs(Der.CONTEXT_0)) {
+            info.enter(Der.CONTEXT_0);
         }
-        try (OctetKeyEncoding.Parts parts = OctetKeyEncoding.parse(whole)) {
-            parts.seed().ifPresent(seed -> keep.accept(AttributeType.SEED, seed));
-            parts.value().ifPresent(value -> keep.accept(AttributeType.VALUE, value));
+        if (info.nextIs(CONTEXT_1_PRIMITIVE)) {
+            return withPublicKey(key, info.enter(CONTEXT_1_PRIMITIVE));
         }
-        return kind;
+        // Some encoders follow a draft of RFC 5958, which tags the public key explicitly.
+        return info.nextIs(Der.CONTEXT_1)
+                ? withPublicKey(key, info.enter(Der.CONTEXT_1).enter(Der.BIT_STRING))
+                : key;
     }
 
-    /** The token computes the remaining numbers from the primes. */
-    private static Attributes rsa(Der.Reader key, BiConsumer<AttributeType, byte[]> keep)
-            throws Der.MalformedException {
+    private static Attributes rsa(Der.Reader key, Map<AttributeType, byte[]> material) throws Der.MalformedException {
         key.unsigned();
         Attributes open = Attributes.builder()
                 .put(KeyType.RSA)
                 .put(AttributeType.MODULUS, Octets.wrap(key.unsigned()))
                 .put(AttributeType.PUBLIC_EXPONENT, Octets.wrap(key.unsigned()))
                 .build();
-        keep.accept(AttributeType.PRIVATE_EXPONENT, key.unsigned());
-        keep.accept(AttributeType.PRIME_1, key.unsigned());
-        keep.accept(AttributeType.PRIME_2, key.unsigned());
+        for (AttributeType number : RSA_SECRETS) {
+            material.put(number, key.unsigned());
+        }
+        if (key.nextIs(Der.SEQUENCE)) {
+            throw new Der.MalformedException("RSA keys with more than two primes are not supported");
+        }
         return open;
     }
 
-    /** Returns the fields after the scalar. */
-    private static Der.Reader scalar(Der.Reader key, BiConsumer<AttributeType, byte[]> keep)
+    /** @param outer the curve that the enclosing PKCS#8 names, if any */
+    private static Attributes ec(Attributes outer, Der.Reader key, Map<AttributeType, byte[]> material)
             throws Der.MalformedException {
         key.unsigned();
-        keep.accept(AttributeType.VALUE, key.enter(Der.OCTET_STRING).rest());
-        return key;
+        material.put(AttributeType.VALUE, key.enter(Der.OCTET_STRING).rest());
+        Attributes kind =
+                key.nextIs(Der.CONTEXT_0) ? joined(outer, KeyAlgorithm.curve(key.enter(Der.CONTEXT_0))) : outer;
+        if (!kind.has(AttributeType.EC_PARAMS)) {
+            throw new Der.MalformedException("the EC key does not name its curve");
+        }
+        return key.hasMore() ? withPublicKey(kind, key.enter(Der.CONTEXT_1).enter(Der.BIT_STRING)) : kind;
     }
 
-    /** The attributes of an X.509 certificate (RFC 5280, section 4.1), whose signature is not checked. */
+    private static Attributes withPublicKey(Attributes key, Der.Reader bitString) throws Der.MalformedException {
+        return joined(
+                key,
+                Attributes.builder()
+                        .put(AttributeType.PUBLIC_KEY_INFO, info(key, publicValue(key, bitString)))
+                        .build());
+    }
+
+    private static Attributes joined(Attributes first, Attributes second) throws Der.MalformedException {
+        Attributes both = first.toBuilder().putAll(second).build();
+        if (!both.matches(first)) {
+            throw new Der.MalformedException("the parts of the key contradict each other");
+        }
+        return both;
+    }
+
+    /**
+     * The attributes of an X.509 certificate (RFC 5280, section 4.1), whose signature is not checked. Its
+     * CKA_PUBLIC_KEY_INFO is {@linkplain #canonical canonical}, and so equals that of its key.
+     */
     public static Attributes certificate(byte[] encoded) throws Der.MalformedException {
         Der.Reader all = new Der.Reader(encoded);
         Der.Reader fields = all.enter(Der.SEQUENCE).enter(Der.SEQUENCE);
@@ -168,7 +239,7 @@ public final class KeyTemplates {
         fields.enter(Der.SEQUENCE);
         return certificate
                 .put(AttributeType.SUBJECT, fields.whole(Der.SEQUENCE))
-                .put(AttributeType.PUBLIC_KEY_INFO, fields.whole(Der.SEQUENCE))
+                .put(AttributeType.PUBLIC_KEY_INFO, canonical(fields.whole(Der.SEQUENCE)))
                 .build();
     }
 }

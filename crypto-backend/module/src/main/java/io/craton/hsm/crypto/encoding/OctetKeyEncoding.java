@@ -34,7 +34,7 @@ public final class OctetKeyEncoding {
     }
 
     /** SubjectPublicKeyInfo. */
-    static byte[] spki(ParameterSet set, byte[] value) {
+    public static byte[] spki(ParameterSet set, byte[] value) {
         return Der.element(Der.SEQUENCE, algorithm(set), Der.element(Der.BIT_STRING, new byte[1], value));
     }
 

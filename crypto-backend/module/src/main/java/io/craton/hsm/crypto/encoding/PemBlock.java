@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** One block of a PEM text (RFC 7468). Its content may be a private key, so {@link #close} wipes it. */
 public final class PemBlock implements AutoCloseable {
-    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9# ]{1,40})-----");
 
     /** Only encrypted keys of OpenSSL's traditional format have headers (RFC 1421, section 4.6.1). */
     private static final Pattern HEADERS =

@@ -4,20 +4,18 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.EcCurve;
-import io.craton.hsm.crypto.encoding.OctetKeyEncoding;
+import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.crypto.encoding.RsaEncoding;
 import io.craton.hsm.crypto.engine.Backends;
 import io.craton.hsm.crypto.memory.SecretMemory;
-import io.craton.hsm.crypto.memory.Secrets;
-import java.util.EnumMap;
-import java.util.List;
+import io.craton.hsm.crypto.memory.SecretMemoryException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -80,61 +78,35 @@ public final class KeyImporter {
                 .map(held -> new KeyImport(facts, Optional.of(held)));
     }
 
-    /** Imports the components of a PKCS#8 key through the same validation as those of a template. */
+    /**
+     * Imports the components of a PKCS#8 key through the same validation as those of a template. The caller specifies
+     * the key type; the encoding specifies the curve or parameter set.
+     */
     public Outcome<KeyImport> importPkcs8(KeyType type, Secret pkcs8) {
-        return type == KeyType.RSA || type == KeyType.EC ? importNumbers(type, pkcs8) : importOctets(type, pkcs8);
-    }
-
-    /** The template specifies the key type; the encoding specifies the parameter set. */
-    private Outcome<KeyImport> importOctets(KeyType type, Secret pkcs8) {
         return pkcs8.withBytes(encoded -> {
-            try (OctetKeyEncoding.Parts parts = OctetKeyEncoding.parse(encoded)) {
-                ParameterSet set = parts.set();
-                Outcome<KeyImport> imported = set.keyType() == type
-                        ? octetKeys.importParts(parts)
+            try (Template key = KeyTemplates.privateKey("PRIVATE KEY", encoded, secrets)) {
+                Attributes given = key.attributes();
+                Outcome<KeyImport> imported = given.keyType().equals(Optional.of(type))
+                        ? importKey(ObjectClass.PRIVATE_KEY, type, given, key.keyMaterial())
+                                .flatMap(it -> confirmed(type, given, it))
                         : Outcome.refused(Fault.WRAPPED_KEY_INVALID);
-                return imported.isDone()
-                        ? imported.map(key -> key.with(set))
-                        : Outcome.refused(Fault.WRAPPED_KEY_INVALID);
+                return imported.isDone() ? imported : Outcome.refused(Fault.WRAPPED_KEY_INVALID);
             } catch (Der.MalformedException e) {
                 return Outcome.refused(Fault.WRAPPED_KEY_INVALID);
+            } catch (SecretMemoryException e) {
+                return Outcome.refused(Fault.DEVICE_MEMORY);
             }
         });
     }
 
-    private Outcome<KeyImport> importNumbers(KeyType type, Secret pkcs8) {
-        Map<AttributeType, Secret> material = new EnumMap<>(AttributeType.class);
-        try {
-            Attributes.Builder facts = Attributes.builder();
-            byte[] encoded = pkcs8.withBytes(byte[]::clone);
-            try {
-                if (type == KeyType.EC) {
-                    EcCurve curve = EcCurve.ofPkcs8(encoded);
-                    facts.put(AttributeType.EC_PARAMS, curve.name().ecParams());
-                    material.put(AttributeType.VALUE, secrets.take(curve.scalar(encoded)));
-                } else {
-                    facts.put(AttributeType.MODULUS, octets(encoded, RsaEncoding.Field.MODULUS))
-                            .put(AttributeType.PUBLIC_EXPONENT, octets(encoded, RsaEncoding.Field.PUBLIC_EXPONENT));
-                    for (AttributeType number :
-                            List.of(AttributeType.PRIVATE_EXPONENT, AttributeType.PRIME_1, AttributeType.PRIME_2)) {
-                        RsaEncoding.Field field = rsaField(number).orElseThrow();
-                        material.put(number, secrets.take(RsaEncoding.field(encoded, field)));
-                    }
-                }
-            } finally {
-                Secrets.wipe(encoded);
-            }
-            Outcome<KeyImport> imported = importKey(ObjectClass.PRIVATE_KEY, type, facts.build(), material);
-            return imported.isDone() ? imported : Outcome.refused(Fault.WRAPPED_KEY_INVALID);
-        } catch (Der.MalformedException e) {
+    /** Compares the public key of the encoding with the computed one. A refusal closes the material. */
+    private static Outcome<KeyImport> confirmed(KeyType type, Attributes given, KeyImport key) {
+        Optional<Octets> claimed = given.bytes(AttributeType.PUBLIC_KEY_INFO);
+        if (claimed.isPresent() && !claimed.equals(key.facts().bytes(AttributeType.PUBLIC_KEY_INFO))) {
+            key.material().ifPresent(Secret::close);
             return Outcome.refused(Fault.WRAPPED_KEY_INVALID);
-        } finally {
-            material.values().forEach(Secret::close);
         }
-    }
-
-    private static Octets octets(byte[] pkcs8, RsaEncoding.Field field) throws Der.MalformedException {
-        return Octets.wrap(RsaEncoding.field(pkcs8, field));
+        return Outcome.done(given.parameterSet(type).map(key::with).orElse(key));
     }
 
     public Outcome<Secret> export(KeyType type, Secret material, AttributeType which) {

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Generates byte-string keys, and imports them from templates and PKCS#8. */
+/** Generates byte-string keys, and imports them from templates. */
 public final class OctetKeyImport {
     private final Backends backends;
     private final SecretMemory secrets;
@@ -79,7 +79,7 @@ public final class OctetKeyImport {
      * If both a seed and a value are given, the value must match the seed. A value alone must be consistent with its
      * public key.
      */
-    Outcome<KeyImport> importParts(OctetKeyEncoding.Parts parts) {
+    private Outcome<KeyImport> importParts(OctetKeyEncoding.Parts parts) {
         ParameterSet set = parts.set();
         if (!hasLengths(parts)) {
             return Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID);
@@ -95,6 +95,9 @@ public final class OctetKeyImport {
             if (!parts.value().map(value -> isValueOf(key, value)).orElse(true)) {
                 return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
             }
+            if (set.keyType() == KeyType.ML_DSA && parts.seed().isEmpty() && !hasValidT0(parts, key)) {
+                return Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID);
+            }
             Attributes open = OctetKeyEncoding.facts(set, key.publicValue());
             Outcome<Secret> held =
                     secrets.hold(OctetKeyEncoding.pkcs8(set, parts.source().clone()));
@@ -109,6 +112,15 @@ public final class OctetKeyImport {
             });
         } finally {
             UsableKey.destroy(key);
+        }
+    }
+
+    private boolean hasValidT0(OctetKeyEncoding.Parts parts, OctetKey.Private key) {
+        try {
+            return MlDsaCheck.isConsistent(backend(KeyType.ML_DSA), parts.set(), parts.source(), key.publicValue());
+        } catch (GeneralSecurityException e) {
+            // A key that cannot be checked is refused.
+            return false;
         }
     }
 

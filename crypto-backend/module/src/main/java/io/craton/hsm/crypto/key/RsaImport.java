@@ -114,8 +114,10 @@ final class RsaImport {
             if (!Mechanism.RSA_PKCS.allows(Operation.SIGN, modulus.bitLength())) {
                 return Outcome.refused(Fault.KEY_SIZE_RANGE);
             }
-            return (p != null && q != null ? fromPrimes(modulus, p, q) : fromExponents(modulus))
-                    .flatMap(this::checkConsistent);
+            if (p != null) {
+                return fromPrimes(modulus, p, q != null ? q : modulus.divide(p.max(ONE)));
+            }
+            return q != null ? fromPrimes(modulus, modulus.divide(q.max(ONE)), q) : fromExponents(modulus);
         }
 
         private Outcome<Numbers> fromPrimes(BigInteger modulus, BigInteger first, BigInteger second) {
@@ -125,11 +127,12 @@ final class RsaImport {
             BigInteger lambda = lambda(first, second);
             try {
                 if (e != null) {
-                    return Outcome.done(new Numbers(modulus, e, d != null ? d : e.modInverse(lambda), first, second));
+                    return checkConsistent(
+                            new Numbers(modulus, e, d != null ? d : e.modInverse(lambda), first, second));
                 }
                 return d == null
                         ? Outcome.refused(Fault.TEMPLATE_INCOMPLETE)
-                        : Outcome.done(new Numbers(modulus, d.modInverse(lambda), d, first, second));
+                        : checkConsistent(new Numbers(modulus, d.modInverse(lambda), d, first, second));
             } catch (ArithmeticException notCoprime) {
                 return Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID);
             }
@@ -140,8 +143,17 @@ final class RsaImport {
                 return Outcome.refused(Fault.TEMPLATE_INCOMPLETE);
             }
             return factor(modulus, e, d)
-                    .map(factor -> fromPrimes(modulus, factor, modulus.divide(factor)))
+                    .map(factor -> isFirst(factor, modulus.divide(factor), d) ? factor : modulus.divide(factor))
+                    .map(first -> fromPrimes(modulus, first, modulus.divide(first)))
                     .orElseGet(() -> Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID));
+        }
+
+        /** Without the primes, only the CRT values tell their order. */
+        private boolean isFirst(BigInteger first, BigInteger second, BigInteger exponent) {
+            return (exponent1 == null || exponent1.equals(exponent.mod(first.subtract(ONE))))
+                    && (exponent2 == null || exponent2.equals(exponent.mod(second.subtract(ONE))))
+                    && (coefficient == null
+                            || coefficient.multiply(second).mod(first).equals(ONE));
         }
 
         private static boolean arePrimes(BigInteger first, BigInteger second) {

@@ -63,6 +63,17 @@ class OpenSslKeysIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"RSA-PSS", "RSA-PSS -pkeyopt rsa_pss_keygen_md:sha384"})
+    void signsARequestWithAKeyThatAllowsOnlyPss(String options) throws Exception {
+        openssl("genpkey -out key.pem -algorithm " + options);
+
+        assertVerifiedRequest(imported(openssl("pkey -in key.pem"), Map.of("label", "pss"))
+                .path(0)
+                .asText());
+        assertThat(openssl("req -in request.pem -noout -text")).contains("rsassaPss");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"rsa", "ec", "ed25519"})
     void attachesTheCertificateThatACaIssuesForAGeneratedKey(String type) throws Exception {
         String key = keys.generate(type, "tls");

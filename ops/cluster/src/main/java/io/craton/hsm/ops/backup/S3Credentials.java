@@ -52,9 +52,9 @@ final class S3Credentials {
                 profile = line.substring(1).split("]", -1)[0].strip();
                 isRepeated = profiles.put(profile, new HashMap<>()) != null;
             } else if (value.matches()) {
-                isRepeated = profiles.computeIfAbsent(profile, _ -> new HashMap<>())
-                                .put(value.group(1), value.group(2))
-                        != null;
+                isRepeated =
+                        profiles.computeIfAbsent(profile, _ -> new HashMap<>()).put(value.group(1), value.group(2))
+                                != null;
             }
             if (isRepeated) {
                 throw new IOException(file + " has the same profile twice, or the same setting twice in a profile");

@@ -10,7 +10,6 @@ final class Ber {
     private static final int MAX_DEPTH = 24;
     private static final int CONSTRUCTED = 0x20;
     private static final int INDEFINITE = 0x80;
-    private static final int NULL = 0x05;
 
     private final byte[] bytes;
     private final Scratch scratch;
@@ -23,9 +22,26 @@ final class Ber {
 
     /** @param encoded exactly one SEQUENCE */
     static byte[] toDer(byte[] encoded, Scratch scratch) throws Der.MalformedException {
-        Ber reader = new Ber(encoded, scratch);
-        byte[] der = reader.element(0);
-        if (der[0] != Der.SEQUENCE || reader.position != encoded.length) {
+        return new Ber(encoded, scratch).sequence(encoded.length);
+    }
+
+    /** @param file one SEQUENCE, which the line break of an editor or the padding of a device may follow */
+    static byte[] fileToDer(byte[] file, Scratch scratch) throws Der.MalformedException {
+        return new Ber(file, scratch).sequence(paddingStart(file));
+    }
+
+    /** Where the white space and zeros at the end of a file begin. They may also be the last bytes of its content. */
+    static int paddingStart(byte[] file) {
+        int start = file.length;
+        while (start > 0 && (file[start - 1] == 0 || Character.isWhitespace(file[start - 1]))) {
+            start--;
+        }
+        return start;
+    }
+
+    private byte[] sequence(int earliestEnd) throws Der.MalformedException {
+        byte[] der = element(0);
+        if (der[0] != Der.SEQUENCE || position < earliestEnd) {
             throw new Der.MalformedException("it is not one ASN.1 structure");
         }
         return der;
@@ -33,7 +49,7 @@ final class Ber {
 
     /** An encoded NULL. */
     static byte[] nothing() {
-        return Der.element(NULL);
+        return Der.element(Der.NULL);
     }
 
     /** Joins the OCTET STRINGs into which a string was split. */

@@ -45,26 +45,36 @@ final class Entries implements AutoCloseable {
         }
     }
 
+    /** Wipes the material. */
+    void privateKey(Attributes open, Map<AttributeType, byte[]> material)
+            throws Der.MalformedException, KeyFileException {
+        add(
+                "",
+                KeyTemplates.withMaterial(
+                        open.toBuilder().put(ObjectClass.PRIVATE_KEY).build(), material, secrets));
+    }
+
     /** @param type empty if the key has an algorithm that tokens do not support */
-    void secretKey(String alias, Optional<KeyType> type, byte[] value) throws KeyFileException {
+    void secretKey(String alias, Optional<KeyType> type, byte[] value) throws Der.MalformedException, KeyFileException {
         if (type.isEmpty() || value.length == 0) {
             throw about(alias, "only secret keys for AES and HMAC are supported");
         }
         add(
                 alias,
-                Template.of(
+                KeyTemplates.withMaterial(
                         Attributes.builder()
                                 .put(ObjectClass.SECRET_KEY)
                                 .put(type.get())
                                 .build(),
-                        Map.of(AttributeType.VALUE, secrets.take(value))));
+                        Map.of(AttributeType.VALUE, value),
+                        secrets));
     }
 
     void publicKey(byte[] info) throws Der.MalformedException, KeyFileException {
         add(
                 "",
                 Template.of(KeyTemplates.publicKey(info).toBuilder()
-                        .put(AttributeType.PUBLIC_KEY_INFO, Octets.copyOf(info))
+                        .put(AttributeType.PUBLIC_KEY_INFO, KeyTemplates.canonical(Octets.copyOf(info)))
                         .build()));
     }
 
@@ -77,6 +87,10 @@ final class Entries implements AutoCloseable {
         if (entries.size() > KeyFile.MAX_ENTRIES) {
             throw new KeyFileException("it has more than " + KeyFile.MAX_ENTRIES + " keys and certificates");
         }
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
     }
 
     private static KeyFileException about(String alias, String problem) {

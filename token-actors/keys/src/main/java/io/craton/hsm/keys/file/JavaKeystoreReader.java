@@ -25,6 +25,7 @@ final class JavaKeystoreReader {
     private static final int CERTIFICATE = 2;
     private static final int SECRET_KEY = 3;
     private static final int CHECKSUM_BYTES = 20;
+    private static final int MAX_PADDING_BYTES = 8;
 
     /** The format puts this text between the password and the content. */
     private static final String CHECKSUM_TEXT = "Mighty Aphrodite";
@@ -45,14 +46,7 @@ final class JavaKeystoreReader {
     }
 
     void read(byte[] file) throws Der.MalformedException, GeneralSecurityException, KeyFileException {
-        int length = file.length - CHECKSUM_BYTES;
-        MessageDigest checksum = MessageDigest.getInstance("SHA-1");
-        checksum.update(password.wide());
-        checksum.update(CHECKSUM_TEXT.getBytes(StandardCharsets.US_ASCII));
-        checksum.update(file, 0, length);
-        if (!MessageDigest.isEqual(checksum.digest(), Arrays.copyOfRange(file, length, file.length))) {
-            throw KeyFileException.wrongPassword();
-        }
+        int length = verifiedLength(file);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(file, 0, length))) {
             in.readInt();
             if (in.readInt() != VERSION) {
@@ -64,6 +58,22 @@ final class JavaKeystoreReader {
         } catch (IOException e) {
             throw new KeyFileException("the keystore is truncated or damaged");
         }
+    }
+
+    /** The length of the content before the checksum, which a line break may follow. */
+    private int verifiedLength(byte[] file) throws GeneralSecurityException, KeyFileException {
+        int earliestEnd = Math.max(Ber.paddingStart(file), Math.max(CHECKSUM_BYTES, file.length - MAX_PADDING_BYTES));
+        for (int end = file.length; end >= earliestEnd; end--) {
+            int length = end - CHECKSUM_BYTES;
+            MessageDigest checksum = MessageDigest.getInstance("SHA-1");
+            checksum.update(password.wide());
+            checksum.update(CHECKSUM_TEXT.getBytes(StandardCharsets.US_ASCII));
+            checksum.update(file, 0, length);
+            if (MessageDigest.isEqual(checksum.digest(), Arrays.copyOfRange(file, length, end))) {
+                return length;
+            }
+        }
+        throw KeyFileException.wrongPassword();
     }
 
     private void entry(DataInputStream in)

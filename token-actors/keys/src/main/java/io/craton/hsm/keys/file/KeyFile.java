@@ -38,7 +38,10 @@ public record KeyFile(List<Entry> entries) implements AutoCloseable {
     public record Access(
             char[] password, char[] keyPassword, @Nullable String alias) {}
 
-    /** Reads PEM, DER (PKCS#8, a public key or a certificate), PKCS#12, JKS or JCEKS. The content decides which. */
+    /**
+     * Reads PEM, DER (a key or a certificate), PKCS#7, PKCS#12, JKS, JCEKS or a key of OpenSSH. The content decides
+     * which. An empty password has two encodings, and each is tried with up to {@link #MAX_ITERATIONS}.
+     */
     public static KeyFile read(byte[] file, Access access, SecretStore secrets) throws KeyFileException {
         return KeyFileReader.read(file, access, secrets);
     }

@@ -54,7 +54,7 @@ public final class KeyFileWriter {
     /** Call it only if there is no {@link #mismatch}. */
     public byte[] write(KeyFileFormat format, char[] characters) throws KeyFileException {
         try (Scratch scratch = new Scratch()) {
-            Password password = new Password(characters, scratch);
+            Password password = new Password(characters, Password.Empty.TERMINATOR, scratch);
             Optional<byte[]> plain = key.map(it -> scratch.secret(Pkcs8.encode(it)));
             if (format == KeyFileFormat.JKS) {
                 return jks(plain, characters);

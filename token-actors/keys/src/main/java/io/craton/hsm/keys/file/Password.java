@@ -28,13 +28,25 @@ final class Password {
         }
     }
 
+    /** Programs disagree on the empty password of PKCS#12 (RFC 7292, appendices B.1 and B.2). */
+    enum Empty {
+        TERMINATOR,
+        NO_BYTES
+    }
+
     private final char[] characters;
+    private final Empty empty;
     private final Scratch scratch;
 
     /** The caller keeps ownership of {@code characters}. */
-    Password(char[] characters, Scratch scratch) {
+    Password(char[] characters, Empty empty, Scratch scratch) {
         this.characters = characters;
+        this.empty = empty;
         this.scratch = scratch;
+    }
+
+    boolean isEmpty() {
+        return characters.length == 0;
     }
 
     Scratch scratch() {
@@ -52,7 +64,13 @@ final class Password {
         return bytes.array();
     }
 
-    static int iterations(Der.Reader reader) throws Der.MalformedException {
+    byte[] utf8() {
+        ByteBuffer text = StandardCharsets.UTF_8.encode(CharBuffer.wrap(characters));
+        return scratch.secret(Arrays.copyOf(scratch.secret(text.array()), text.limit()));
+    }
+
+    /** Reads a number of iterations or bytes. One that does not fit becomes the largest. */
+    static int count(Der.Reader reader) throws Der.MalformedException {
         BigInteger count = new BigInteger(1, reader.unsigned());
         return count.bitLength() < Integer.SIZE ? count.intValue() : Integer.MAX_VALUE;
     }
@@ -77,14 +95,13 @@ final class Password {
 
     /** OpenSSL's EVP_BytesToKey with MD5 and one iteration, for its traditional PEM format. */
     byte[] traditional(byte[] salt, int bytes) throws GeneralSecurityException {
-        ByteBuffer text = StandardCharsets.UTF_8.encode(CharBuffer.wrap(characters));
-        scratch.secret(text.array());
+        byte[] text = utf8();
         MessageDigest md5 = MessageDigest.getInstance("MD5");
         byte[] key = scratch.secret(new byte[bytes]);
         byte[] block = {};
         for (int done = 0; done < bytes; done += block.length) {
             md5.update(block);
-            md5.update(text.duplicate());
+            md5.update(text);
             block = scratch.secret(md5.digest(salt));
             System.arraycopy(block, 0, key, done, Math.min(block.length, bytes - done));
         }
@@ -107,7 +124,8 @@ final class Password {
         int hashBytes = digest.getDigestLength();
         int blockBytes = hashBytes > 32 ? 128 : 64;
         scratch.spend((long) iterations * Math.ceilDiv(bytes, hashBytes));
-        byte[] terminated = scratch.secret(Arrays.copyOf(wide(), 2 * characters.length + 2));
+        int terminatorBytes = isEmpty() && empty == Empty.NO_BYTES ? 0 : 2;
+        byte[] terminated = scratch.secret(Arrays.copyOf(wide(), 2 * characters.length + terminatorBytes));
         byte[][] inputs = {repeated(salt, blockBytes), repeated(terminated, blockBytes)};
         byte[] key = scratch.secret(new byte[bytes]);
         byte[] block = scratch.secret(new byte[hashBytes]);

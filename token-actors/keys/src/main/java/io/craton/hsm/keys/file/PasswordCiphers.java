@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.file;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import java.math.BigInteger;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
+import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
@@ -22,6 +24,7 @@ final class PasswordCiphers {
     static final int ITERATIONS = 600_000;
 
     private static final int SHA1_BYTES = 20;
+    private static final int MAX_MAC_KEY_BYTES = 128;
     private static final int BLOCK_BYTES = 16;
     private static final int OLD_BLOCK_BYTES = 8;
 
@@ -48,7 +51,7 @@ final class PasswordCiphers {
                     case PBE_SHA1_RC2_40 -> pkcs12(algorithm.enter(Der.SEQUENCE), "RC2", 5, data);
                     case JKS_PROTECTION -> jks(data);
                     case JCEKS_PROTECTION -> jceks(algorithm.enter(Der.SEQUENCE), data);
-                    default -> throw KeyFileException.unsupported("its encryption scheme");
+                    default -> throw KeyFileException.unsupported("its encryption scheme, which may be DES or RC4,");
                 });
     }
 
@@ -77,37 +80,66 @@ final class PasswordCiphers {
         }
     }
 
-    /** RFC 8018, appendices A.2 and A.4. */
-    private byte[] pbes2(Der.Reader parameters, byte[] data)
-            throws Der.MalformedException, GeneralSecurityException, KeyFileException {
-        Der.Reader derivation = parameters.enter(Der.SEQUENCE);
-        if (Oid.read(derivation) != Oid.PBKDF2) {
-            throw KeyFileException.unsupported("a key derivation other than PBKDF2, such as scrypt,");
+    /**
+     * The parameters of PBKDF2 (RFC 8018, appendix A.2).
+     *
+     * @param keyBytes 0 if they name no length
+     */
+    private record Pbkdf2(Octets salt, int iterations, int keyBytes, String hmac) {
+        static Pbkdf2 read(Der.Reader algorithm) throws Der.MalformedException, KeyFileException {
+            if (Oid.read(algorithm) != Oid.PBKDF2) {
+                throw KeyFileException.unsupported("a key derivation other than PBKDF2, such as scrypt,");
+            }
+            Der.Reader fields = algorithm.enter(Der.SEQUENCE);
+            return new Pbkdf2(
+                    Octets.wrap(fields.enter(Der.OCTET_STRING).rest()),
+                    Password.count(fields),
+                    fields.nextIs(Der.INTEGER) ? Password.count(fields) : 0,
+                    hmacName(fields.hasMore() ? Oid.read(fields.enter(Der.SEQUENCE)) : Oid.HMAC_SHA1));
         }
-        Der.Reader fields = derivation.enter(Der.SEQUENCE);
-        byte[] salt = fields.enter(Der.OCTET_STRING).rest();
-        int iterations = Password.iterations(fields);
-        if (fields.nextIs(Der.INTEGER)) {
-            fields.unsigned();
+
+        byte[] derive(Password password, int bytes) throws GeneralSecurityException, KeyFileException {
+            return password.pbkdf2(hmac, salt.toByteArray(), iterations, bytes);
         }
-        String hmac = switch (fields.hasMore() ? Oid.read(fields.enter(Der.SEQUENCE)) : Oid.HMAC_SHA1) {
+    }
+
+    private static String hmacName(Oid identifier) throws KeyFileException {
+        return switch (identifier) {
             case HMAC_SHA1 -> "HmacSHA1";
             case HMAC_SHA224 -> "HmacSHA224";
             case HMAC_SHA256 -> "HmacSHA256";
             case HMAC_SHA384 -> "HmacSHA384";
             case HMAC_SHA512 -> "HmacSHA512";
-            default -> throw KeyFileException.unsupported("the hash of its key derivation");
+            default -> throw KeyFileException.unsupported("the hash of its key derivation or MAC");
         };
+    }
+
+    /** The MAC of a PKCS#12 file with PBMAC1 (RFC 9579). Anyone could guess a short key, so that is refused. */
+    byte[] pbmac1(Der.Reader parameters, byte[] content)
+            throws Der.MalformedException, GeneralSecurityException, KeyFileException {
+        Pbkdf2 derivation = Pbkdf2.read(parameters.enter(Der.SEQUENCE));
+        Mac mac = Mac.getInstance(hmacName(Oid.read(parameters.enter(Der.SEQUENCE))));
+        if (derivation.keyBytes < SHA1_BYTES || derivation.keyBytes > MAX_MAC_KEY_BYTES) {
+            throw KeyFileException.unsupported("the key length of its MAC");
+        }
+        mac.init(new SecretKeySpec(derivation.derive(password, derivation.keyBytes), mac.getAlgorithm()));
+        return mac.doFinal(content);
+    }
+
+    /** RFC 8018, appendix A.4. */
+    private byte[] pbes2(Der.Reader parameters, byte[] data)
+            throws Der.MalformedException, GeneralSecurityException, KeyFileException {
+        Pbkdf2 derivation = Pbkdf2.read(parameters.enter(Der.SEQUENCE));
         Der.Reader scheme = parameters.enter(Der.SEQUENCE);
         Oid cipher = Oid.read(scheme);
         int keyBytes = switch (cipher) {
             case AES_128_CBC -> 16;
             case AES_192_CBC, DES_EDE3_CBC -> 24;
             case AES_256_CBC -> 32;
-            default -> throw KeyFileException.unsupported("its cipher");
+            default -> throw KeyFileException.unsupported("a cipher other than AES-CBC and Triple DES");
         };
         byte[] iv = scheme.enter(Der.OCTET_STRING).rest();
-        byte[] key = password.pbkdf2(hmac, salt, iterations, keyBytes);
+        byte[] key = derivation.derive(password, keyBytes);
         return cbc(cipher == Oid.DES_EDE3_CBC ? "DESede" : "AES", key, iv, data);
     }
 
@@ -115,7 +147,7 @@ final class PasswordCiphers {
     private byte[] pkcs12(Der.Reader parameters, String cipher, int keyBytes, byte[] data)
             throws Der.MalformedException, GeneralSecurityException, KeyFileException {
         byte[] salt = parameters.enter(Der.OCTET_STRING).rest();
-        int iterations = Password.iterations(parameters);
+        int iterations = Password.count(parameters);
         return cbc(
                 cipher,
                 password.pkcs12(Password.Purpose.KEY, "SHA-1", salt, iterations, keyBytes),
@@ -152,7 +184,7 @@ final class PasswordCiphers {
             throws Der.MalformedException, GeneralSecurityException, KeyFileException {
         String scheme = "PBEWithMD5AndTripleDES";
         byte[] salt = parameters.enter(Der.OCTET_STRING).rest();
-        int iterations = Password.iterations(parameters);
+        int iterations = Password.count(parameters);
         password.scratch().spend(iterations);
         PBEKeySpec spec = password.spec();
         try {

@@ -50,18 +50,26 @@ final class Pkcs12Reader {
     private void verify(Der.Reader mac, byte[] content)
             throws Der.MalformedException, GeneralSecurityException, KeyFileException {
         Der.Reader digest = mac.enter(Der.SEQUENCE);
-        String hash = switch (Oid.read(digest.enter(Der.SEQUENCE))) {
+        Der.Reader algorithm = digest.enter(Der.SEQUENCE);
+        Oid kind = Oid.read(algorithm);
+        byte[] salt = mac.enter(Der.OCTET_STRING).rest();
+        byte[] computed = kind == Oid.PBMAC1
+                ? new PasswordCiphers(password).pbmac1(algorithm.enter(Der.SEQUENCE), content)
+                : password.mac(hash(kind), salt, mac.hasMore() ? Password.count(mac) : 1, content);
+        if (!MessageDigest.isEqual(computed, digest.enter(Der.OCTET_STRING).rest())) {
+            throw KeyFileException.wrongPassword();
+        }
+    }
+
+    private static String hash(Oid identifier) throws KeyFileException {
+        return switch (identifier) {
             case SHA1 -> "SHA-1";
+            case SHA224 -> "SHA-224";
             case SHA256 -> "SHA-256";
             case SHA384 -> "SHA-384";
             case SHA512 -> "SHA-512";
             default -> throw KeyFileException.unsupported("the algorithm of its MAC");
         };
-        byte[] salt = mac.enter(Der.OCTET_STRING).rest();
-        byte[] computed = password.mac(hash, salt, mac.hasMore() ? Password.iterations(mac) : 1, content);
-        if (!MessageDigest.isEqual(computed, digest.enter(Der.OCTET_STRING).rest())) {
-            throw KeyFileException.wrongPassword();
-        }
     }
 
     private byte[] safe(Der.Reader info) throws Der.MalformedException, GeneralSecurityException, KeyFileException {

@@ -146,6 +146,9 @@ class KeyFileTest {
                 Der.element(Der.SEQUENCE, pfx.enter(Der.SEQUENCE).rest()));
         byte[] content = Arrays.copyOf(jceks, jceks.length - 20);
         assertThat(read(jceks)).isOne();
+        byte[] withLineBreak = Arrays.copyOf(jceks, jceks.length + 1);
+        withLineBreak[jceks.length] = '\n';
+        assertThat(read(withLineBreak)).isOne();
         assertThat(read(withoutMac)).isOne();
 
         for (int mask : new int[] {0x01, 0x80}) {

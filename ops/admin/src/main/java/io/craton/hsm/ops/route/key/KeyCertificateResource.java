@@ -9,7 +9,6 @@ import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -92,7 +91,7 @@ public final class KeyCertificateResource {
                 return RouteResult.refused(
                         ProblemKind.REFUSED, "This key is " + state.word() + ". Only an active key can sign.");
             }
-            OperationSpec use = new OperationSpec(scheme.mechanism(), MechanismParameters.None.NONE, key.object());
+            OperationSpec use = new OperationSpec(scheme.mechanism(), scheme.parameters(), key.object());
             return access.ask(session -> new HsmRequest.Sign(session, use, Input.of(toBeSigned)))
                     .then(signature -> RouteResult.of(scheme.signed(toBeSigned, signature)));
         }

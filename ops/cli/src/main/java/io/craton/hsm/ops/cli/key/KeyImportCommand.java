@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import keys and certificates from PEM, DER, PKCS#8, PKCS#12 or a Java keystore.",
+            "Import keys and certificates from PEM, DER, PKCS#7, PKCS#8, PKCS#12, OpenSSH or a Java keystore.",
             "A key becomes private, sensitive and not extractable, and a private key gets a public key object. A certificate gets the label and ID of its key. Aliases become labels.",
             "",
             "Example: craton-admin key import --token payments --label signing key.pem"
