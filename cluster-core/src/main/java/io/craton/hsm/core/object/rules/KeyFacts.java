@@ -42,10 +42,9 @@ final class KeyFacts {
         if (claimed.isPresent() && !claimed.equals(facts.bytes(AttributeType.PUBLIC_KEY_INFO))) {
             return Outcome.refused(Fault.ATTRIBUTE_VALUE_INVALID);
         }
-        KeyType keyType = key.keyType().orElseThrow();
         for (AttributeType type : CLAIMS) {
             boolean isClaimed = key.has(type) && !key.bytes(type).equals(Optional.of(Octets.EMPTY));
-            if (isClaimed && facts.has(type) && !agree(keyType, type, key, facts)) {
+            if (isClaimed && facts.has(type) && !agree(key.keyType().orElseThrow(), type, key, facts)) {
                 return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
             }
         }
