@@ -4,6 +4,7 @@
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.TokenRow
 @import java.util.List
+@import java.util.Map
 @param Frame frame
 @param TokenRow row
 !{JsonNode token = row.token();}
@@ -32,6 +33,7 @@
     <section aria-labelledby="access">
       <h2 id="access">Access</h2>
       <dl class="facts">
+        @template.ui.fact(name = "Mode", value = row.isUnattended() ? "Unattended. Keys rotate on schedule while nobody is logged in, and each application can have its own PIN. The cluster key with a disk or a backup opens its keys without a PIN." : "Attended. Its private keys can be read and rotated only while somebody is logged in.")
         @template.ui.fact(name = "User PIN", value = token.at("/userPin/words").asText())
         @template.ui.fact(name = "SO PIN", value = token.at("/soPin/words").asText())
         @template.ui.fact(name = "New PINs", value = "at least " + token.path("minPinLength").asText() + " bytes")
@@ -48,6 +50,35 @@
       </dl>
     </section>
   </div>
+  @if(!row.applicationPins().isEmpty())
+    <section aria-labelledby="pins">
+      <h2 id="pins">PINs of applications</h2>
+      <table class="stack">
+        <thead><tr><th scope="col">Application</th><th scope="col">PIN</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+        <tbody>
+          @for(JsonNode pin : row.applicationPins().stream().limit(20).toList())
+            !{String name = pin.path("application").asText();}
+            !{String path = "/slots/" + row.slot() + "/application-pin";}
+            <tr>
+              <th scope="row">${name}</th>
+              <td>${pin.path("words").asText()}</td>
+              <td class="do">
+                @if(frame.may(AdminOperation.PIN_REVOKE) && !pin.path("revoked").asBoolean())
+                  @template.ui.confirm(frame = frame, label = "Revoke", about = "the PIN of " + name, action = path + "/revoke", loss = "Its logins end on all nodes. It cannot log in again until it has a new PIN.", cli = row.cli("pin revoke", name), fields = Map.of("application", name))
+                @endif
+                @if(frame.may(AdminOperation.PIN_REMOVE))
+                  @template.ui.confirm(frame = frame, label = "Remove", about = "the PIN of " + name, action = path + "/remove", loss = "Its logins end on all nodes. It can then log in with the user PIN.", cli = row.cli("pin remove", name), fields = Map.of("application", name))
+                @endif
+              </td>
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+      @if(row.applicationPins().size() > 20)
+        <p class="muted">There are more. The command at the top of the page lists all.</p>
+      @endif
+    </section>
+  @endif
   @if(!token.at("/userPin/owners").isEmpty() || !token.at("/soPin/owners").isEmpty())
     <section aria-labelledby="failures">
       <h2 id="failures">Wrong PINs since the last login</h2>

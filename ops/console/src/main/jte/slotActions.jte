@@ -33,6 +33,24 @@
     @template.ui.dialog(frame = frame, label = "Set minimum PIN length", submit = "Save", action = path + "/pin-policy", cli = row.cli("pin policy") + " --min-length BYTES", content = @`
       @template.ui.field(label = "Minimum length", name = "minPinLength", type = "number", value = row.token().path("minPinLength").asText(), required = true, hint = "6 to 64 bytes. The current PINs stay valid.")
     `)
+    @if(row.isUnattended())
+      @template.ui.dialog(frame = frame, label = "Set PIN of an application", submit = "Set PIN", action = path + "/application-pin", cli = row.cli("pin set") + " --application NAME", content = @`
+        <p>The application then logs in only with this PIN. Its current logins stay.</p>
+        @template.ui.field(label = "Application", name = "application", required = true, hint = "The name of a registered application.")
+        @template.ui.field(label = "User PIN of the token", name = "userPin", type = "password", required = true)
+        @template.ui.field(label = "New PIN of the application", name = "newPin", type = "password", required = true, hint = minimum)
+      `)
+      @template.ui.dialog(frame = frame, label = "Make attended", about = about, action = path + "/unattended", cli = row.cli("token unattended off"), fields = Map.of("unattended", "false"), content = @`
+        <p class="loss">This removes the PINs of all applications, also revoked ones, and ends their logins. Earlier backups still open its keys with the cluster key.</p>
+        @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true)
+      `)
+    @else
+      @template.ui.dialog(frame = frame, label = "Make unattended", about = about, action = path + "/unattended", cli = row.cli("token unattended on"), fields = Map.of("unattended", "true"), content = @`
+        <p>Keys then rotate on schedule while nobody is logged in, and each application can have its own PIN.</p>
+        <p class="loss">The cluster key with a node's disk or a backup then opens all its keys without a PIN.</p>
+        @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true)
+      `)
+    @endif
     @template.ui.dialog(frame = frame, label = "Trust transport key", submit = "Trust", action = path + "/trust", cli = row.cli("transfer trust") + " --label LABEL --fingerprint HEX FILE", content = @`
       <p class="loss">Every extractable key of this token can then be sent to the owner of the transport key.</p>
       @template.ui.field(label = "Name of the target", name = "label", required = true)
@@ -40,7 +58,7 @@
       @template.ui.field(label = "Fingerprint", name = "fingerprint", required = true, hint = "Get it from the operator of the target, in another way than the public key.")
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
     `)
-    @template.ui.confirm(frame = frame, label = "Initialise", about = about, action = path + "/initialise", loss = row.loss() + " The user PIN is removed.", type = row.name(), cli = row.cli("token init") + " --label LABEL", fields = Map.of("label", row.name()), content = @`
+    @template.ui.confirm(frame = frame, label = "Initialise", about = about, action = path + "/initialise", loss = row.loss() + " The user PIN is removed.", type = row.name(), cli = "craton-admin token create --replace --slot " + row.slot() + " --label LABEL", fields = Map.of("label", row.name()), content = @`
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
     `)
     @template.ui.confirm(frame = frame, label = "Initialise without SO PIN", about = "(" + about + ")", action = path + "/force-init", loss = row.loss() + " Both PINs are replaced.", type = row.name(), cli = row.cli("token force-init"), fields = serial, content = @`

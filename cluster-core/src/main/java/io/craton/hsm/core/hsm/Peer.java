@@ -1,5 +1,6 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.OwnerId;
 import java.nio.ByteBuffer;
@@ -17,6 +18,11 @@ public sealed interface Peer {
             case Named(String name, String origin, long _) -> Caller.application(name, origin);
             case Operator(String name) -> Caller.operator(name);
         };
+    }
+
+    /** The owner of the processes of a registered application. Those that a wildcard admits have other owners. */
+    static OwnerId ownerOf(RegisteredApplication application) {
+        return new Named(application.name(), "", application.generation()).owner();
     }
 
     /** The owner of this peer's processes. */

@@ -192,7 +192,8 @@ public final class AlertMonitor implements AutoCloseable {
                 && node.keyProtection()
                         .filter(KeyProtectionService::hasPlainFile)
                         .isPresent()) {
-            found.add(Finding.local(AlertKind.PLAIN_KEY_FILE, self, "Its disk opens every token that is logged in."));
+            found.add(Finding.local(
+                    AlertKind.PLAIN_KEY_FILE, self, "Its disk opens every token that is unattended or logged in."));
         }
         node.admin()
                 .flatMap(admin -> ClockCheck.of(

@@ -98,9 +98,19 @@ final class PinCheck {
         TokenView view = token.description().view();
         String slot = "slot " + view.slot().value();
         String subject = view.label().isBlank() ? slot : view.label().strip();
+        List<String> locked = token.applicationPins().stream()
+                .filter(pin -> !pin.isRevoked() && pin.triesLeft() == 0)
+                .map(TokenDetails.ApplicationPinStatus::application)
+                .toList();
         Stream<Finding> pins = Stream.of(
                         lockedFor(view.userPin(), token.userPin()).map(who -> "user PIN in " + slot + who),
-                        lockedFor(view.soPin(), token.soPin()).map(who -> "SO PIN in " + slot + who))
+                        lockedFor(view.soPin(), token.soPin()).map(who -> "SO PIN in " + slot + who),
+                        locked.stream()
+                                .findFirst()
+                                .map(name -> "PIN of the application " + name + " in " + slot + " is locked"
+                                        + (locked.size() > 1
+                                                ? ", and so are those of " + (locked.size() - 1) + " more"
+                                                : "")))
                 .flatMap(Optional::stream)
                 .map(text -> Finding.shared(AlertKind.PIN_LOCKED, subject, "The " + text + "."));
         return Stream.concat(

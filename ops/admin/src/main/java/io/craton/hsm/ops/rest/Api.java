@@ -63,6 +63,7 @@ import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.StatefulSigningResource;
 import io.craton.hsm.ops.route.token.TokenResource;
+import io.craton.hsm.ops.route.token.UnattendedResource;
 import io.craton.hsm.ops.route.transfer.AttestationKeyResource;
 import io.craton.hsm.ops.route.transfer.CeremonyResource;
 import io.craton.hsm.ops.route.transfer.StatementResource;
@@ -140,6 +141,7 @@ public final class Api {
                         new ApprovalResource(node).routes(),
                         new SlotResource(node).routes(),
                         new TokenResource(node).routes(),
+                        new UnattendedResource(node).routes(),
                         new RecoveryResource(node).routes(),
                         new TokenBackupResource(
                                         node, tokenFiles, configuration.backup().allowsTokenBackups())

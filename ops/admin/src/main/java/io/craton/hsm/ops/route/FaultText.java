@@ -47,7 +47,7 @@ public record FaultText(String cause, String nextStep) {
             case TOKEN_NOT_INITIALIZED ->
                 new FaultText(
                         "The token is not initialised",
-                        "A security officer can initialise it with 'craton-admin token init'.");
+                        "A security officer can create a token with 'craton-admin token create'.");
             case USER_PIN_NOT_INITIALIZED ->
                 new FaultText(
                         "The token has no user PIN yet",

@@ -45,6 +45,7 @@ import io.craton.hsm.ops.route.key.RotationResource;
 import io.craton.hsm.ops.route.key.UsageResource;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.StatefulSigningResource;
+import io.craton.hsm.ops.route.token.UnattendedResource;
 import io.craton.hsm.ops.route.transfer.AttestationKeyResource;
 import io.craton.hsm.ops.route.transfer.StatementResource;
 import io.craton.hsm.ops.route.transfer.TransferExportResource;
@@ -107,6 +108,7 @@ public final class KeyFixture implements AutoCloseable {
     private static List<Route<?, ?>> routes(Fixture fixture) {
         return Stream.of(
                         new SlotResource(fixture).routes(),
+                        new UnattendedResource(fixture).routes(),
                         new TokenSessionResource(fixture, fixture.sessions).routes(),
                         new ObjectResource(fixture, fixture.sessions).routes(),
                         new KeyResource(fixture, fixture.sessions).routes(),

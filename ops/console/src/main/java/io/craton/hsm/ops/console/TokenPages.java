@@ -43,6 +43,13 @@ final class TokenPages implements Area {
                 change("user-pin", AdminOperation.PIN_RESET, "User PIN set.").with("soPin", "newPin"));
         routes.change(change("so-pin", AdminOperation.PIN_CHANGE_SO, "SO PIN changed.")
                 .with("soPin", "newPin"));
+        routes.change(change("unattended", AdminOperation.TOKEN_SET_UNATTENDED, "")
+                .with(List.of("unattended", "userPin"), List.of("unattended")));
+        routes.change(change("application-pin", AdminOperation.PIN_SET, "").with("application", "userPin", "newPin"));
+        routes.change(
+                change("application-pin/revoke", AdminOperation.PIN_REVOKE, "").with("application"));
+        routes.change(
+                change("application-pin/remove", AdminOperation.PIN_REMOVE, "").with("application"));
         routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
                 .with(List.of("minPinLength"), List.of("minPinLength")));
         routes.change(

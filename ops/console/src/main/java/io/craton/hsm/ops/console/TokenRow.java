@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Format;
 import java.util.List;
 import java.util.stream.Stream;
@@ -43,7 +44,8 @@ public record TokenRow(JsonNode view) {
             return new State("PIN locked", "bad");
         }
         if (Stream.concat(owners("userPin"), owners("soPin"))
-                .anyMatch(owner -> owner.path("attemptsLeft").asInt() == 0)) {
+                        .anyMatch(owner -> owner.path("attemptsLeft").asInt() == 0)
+                || applicationPins().stream().anyMatch(pin -> pin.path("locked").asBoolean())) {
             return new State("PIN locked for some", "warn");
         }
         return token().at("/userPin/set").asBoolean() ? new State("ready", "good") : new State("no user PIN", "warn");
@@ -56,7 +58,23 @@ public record TokenRow(JsonNode view) {
     /** @param pin {@code userPin} or {@code soPin} */
     public boolean hasFailures(String pin) {
         return token().path(pin).path("failures").asInt() > 0
-                || owners(pin).findAny().isPresent();
+                || owners(pin).findAny().isPresent()
+                || (pin.equals("userPin")
+                        && applicationPins().stream()
+                                .anyMatch(own -> own.path("failures").asInt() > 0));
+    }
+
+    public boolean isUnattended() {
+        return token().path("unattended").asBoolean();
+    }
+
+    public List<JsonNode> applicationPins() {
+        return token().path("applicationPins").valueStream().toList();
+    }
+
+    /** A command for the PIN of an application. */
+    public String cli(String command, String application) {
+        return cli(command) + " --application " + CommandLines.quoted(application);
     }
 
     public String contents() {

@@ -89,7 +89,7 @@ class AdminPackageIT {
 
         assertThat(machine.run("bash", "-c", script, "bash", "supp").succeeds().out())
                 .isEqualTo("support-bundle\n");
-        assertThat(machine.run("bash", "-c", script, "bash", "token", "init", "--so")
+        assertThat(machine.run("bash", "-c", script, "bash", "token", "create", "--so")
                         .succeeds()
                         .out())
                 .isEqualTo("--so-pin-file\n");
@@ -100,7 +100,7 @@ class AdminPackageIT {
         for (List<String> example : List.of(
                 List.of("supp", "support-bundle"),
                 List.of("cluster key act", "activate"),
-                List.of("token init --so", "--so-pin-file"),
+                List.of("token create --so", "--so-pin-file"),
                 List.of("status -o ya", "yaml"))) {
             Result typed =
                     machine.run("timeout", "120", "zsh", "-f", "/root/complete", "craton-admin " + example.getFirst());

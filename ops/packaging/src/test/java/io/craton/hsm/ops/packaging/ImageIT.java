@@ -152,8 +152,7 @@ class ImageIT {
 
     private static void createToken() throws IOException {
         Files.setAttribute(Files.writeString(home().resolve("pin"), PIN), "unix:mode", 0600);
-        admin("token init --slot 0 --label first --so-pin-file pin");
-        admin("pin reset --slot 0 --so-pin-file pin --new-pin-file pin");
+        admin("token create --label first --unattended --so-pin-file pin --user-pin-file pin");
     }
 
     private static void signFromAnApplicationPod() throws IOException {

@@ -161,8 +161,7 @@ class RollingUpgradeIT {
                     .succeeds();
         }
         for (String command : List.of(
-                "token init --slot 0 --label first --so-pin-file /root/so-pin",
-                "pin reset --slot 0 --so-pin-file /root/so-pin --new-pin-file /root/pin",
+                "token create --label first --so-pin-file /root/so-pin --user-pin-file /root/pin",
                 "application create load",
                 "application grant load --token first --all-keys --allow use,create")) {
             runAs("security-officer", command).succeeds();

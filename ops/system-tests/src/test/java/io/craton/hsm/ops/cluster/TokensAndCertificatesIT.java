@@ -69,8 +69,7 @@ class TokensAndCertificatesIT {
                 .asText();
         assertThat(ends(2, "object destroy --token payroll --pin-file " + secret + " " + key))
                 .contains("secret key \"k\"", "--yes");
-        assertThat(ends(2, "token init --token payroll --label payroll --so-pin-file " + secret))
-                .contains("has 1 key");
+        assertThat(ends(2, "token create --replace --label payroll" + pins)).contains("has 1 key");
 
         assertThat(ends(5, "token force-init --yes --token payroll" + pins)).contains("destroys 1 key");
         approve("Initialise token \"payroll\"");

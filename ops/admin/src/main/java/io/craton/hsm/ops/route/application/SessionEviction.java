@@ -10,13 +10,13 @@ import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.ops.route.OperatorApplication;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Closes the sessions of a revoked application at the tokens. The gateways do this for their own processes; this also
- * finds the processes of nodes that have failed. Not thread-safe.
+ * Closes the sessions of a revoked application at the tokens, and removes its PINs. The gateways close the sessions of their own processes; this also finds the processes of nodes that have failed. Not thread-safe.
  */
 final class SessionEviction {
     private static final int PAGE = 500;
@@ -33,12 +33,15 @@ final class SessionEviction {
 
     /** Returns whether every token has confirmed. The processes that a wildcard has admitted have other owners. */
     boolean evict(RegisteredApplication application) {
-        OwnerId owner = new Peer.Named(application.name(), "", application.generation()).owner();
+        OwnerId owner = Peer.ownerOf(application);
         // A group without a leader must leave time for the others.
         TokenSlots slots = admin.tokenSlots(deadlineNanos - (deadlineNanos - System.nanoTime()) / 2);
         boolean isComplete = slots.isComplete();
         for (SlotId slot : slots.found()) {
             isComplete &= evict(owner, slot);
+            isComplete &= admin.tokenManager()
+                    .restrict(slot, new UnattendedChange.PinRemoved(owner), operator.request(), deadlineNanos)
+                    .isDone();
         }
         return isComplete;
     }

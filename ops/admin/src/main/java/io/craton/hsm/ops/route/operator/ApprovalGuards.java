@@ -43,7 +43,10 @@ import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_RENEW
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_REVOKE;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_END_SESSIONS;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_RESET_SECOND_FACTOR;
+import static io.craton.hsm.core.admin.AdminOperation.PIN_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.PIN_RESET;
+import static io.craton.hsm.core.admin.AdminOperation.PIN_REVOKE;
+import static io.craton.hsm.core.admin.AdminOperation.PIN_SET;
 import static io.craton.hsm.core.admin.AdminOperation.PIN_UNLOCK;
 import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_SET;
@@ -58,6 +61,7 @@ import static io.craton.hsm.core.admin.AdminOperation.TOKEN_FORCE_INIT;
 import static io.craton.hsm.core.admin.AdminOperation.TOKEN_INIT;
 import static io.craton.hsm.core.admin.AdminOperation.TOKEN_RESTORE;
 import static io.craton.hsm.core.admin.AdminOperation.TOKEN_SESSION_OPEN;
+import static io.craton.hsm.core.admin.AdminOperation.TOKEN_SET_UNATTENDED;
 import static io.craton.hsm.core.admin.AdminOperation.TRANSFER_EXPORT;
 import static io.craton.hsm.core.admin.AdminOperation.TRANSFER_IMPORT;
 import static io.craton.hsm.core.admin.AdminOperation.TRANSFER_PREPARE;
@@ -140,6 +144,13 @@ final class ApprovalGuards {
             // Older backups cannot be restored without the deleted keys.
             like(CLUSTER_KEY_FINISH, BACKUP_EXPIRE),
             like(PIN_RESET, PIN_UNLOCK),
+            // A new PIN is unlocked, and stops the previous one.
+            like(PIN_SET, PIN_RESET, PIN_UNLOCK, PIN_REVOKE),
+            like(PIN_REVOKE, APPLICATION_EVICT, SESSION_CLOSE),
+            like(PIN_REMOVE, PIN_SET, PIN_UNLOCK, PIN_REVOKE, APPLICATION_EVICT, SESSION_CLOSE),
+            like(APPLICATION_REVOKE, PIN_REVOKE),
+            // An attended token has no application PINs.
+            like(TOKEN_SET_UNATTENDED, PIN_SET, PIN_REVOKE, PIN_REMOVE, APPLICATION_EVICT, SESSION_CLOSE),
             like(APPLICATION_EVICT, SESSION_CLOSE),
             like(SESSION_CLOSE, APPLICATION_EVICT),
             // A new credential gets all grants of the application.

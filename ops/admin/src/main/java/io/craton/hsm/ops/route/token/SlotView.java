@@ -9,6 +9,7 @@ import io.craton.hsm.actors.view.TokenDetails.PinStatus;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.OwnerId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
      * @param applications processes that use the token
      * @param logins processes that are logged in
      * @param minPinLength of new PINs, in bytes
+     * @param unattended whether the cluster keeps its data key
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Token(
@@ -45,7 +47,17 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
             int minPinLength,
             Pin userPin,
             Pin soPin,
-            SlotGrants grants) {}
+            SlotGrants grants,
+            boolean unattended,
+            List<ApplicationPin> applicationPins) {}
+
+    /**
+     * The PIN that replaces the user PIN for one application.
+     *
+     * @param failures failed attempts since the last successful login
+     * @param words the state, for people
+     */
+    public record ApplicationPin(String application, boolean revoked, boolean locked, int failures, String words) {}
 
     /**
      * @param failures failed attempts since the last successful login
@@ -96,7 +108,26 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
                                 details.userPin(),
                                 names),
                         pin(view.initialized(), description.soPinFailures(), view.soPin(), details.soPin(), names),
-                        grants));
+                        grants,
+                        details.isUnattended(),
+                        details.applicationPins().stream()
+                                .map(pin -> applicationPin(pin, names))
+                                .sorted(Comparator.comparing(ApplicationPin::application))
+                                .toList()));
+    }
+
+    private static ApplicationPin applicationPin(
+            TokenDetails.ApplicationPinStatus pin, Function<OwnerId, String> names) {
+        boolean locked = !pin.isRevoked() && pin.triesLeft() == 0;
+        String words;
+        if (!names.apply(pin.owner()).equals(pin.application())) {
+            words = "unused: its application no longer exists";
+        } else if (pin.isRevoked()) {
+            words = "revoked";
+        } else {
+            words = words(pin.failures(), locked, pin.triesLeft(), List.of());
+        }
+        return new ApplicationPin(pin.application(), pin.isRevoked(), locked, pin.failures(), words);
     }
 
     private static String contents(int objects, int keys) {

@@ -63,7 +63,7 @@ record TokenApplications(NodeAccess node) {
         return owner -> owner.equals(new Peer.Operator(caller.folded().toString()).owner())
                 ? caller.toString()
                 : registered().stream()
-                        .filter(it -> owner.equals(new Peer.Named(it.name(), "", it.generation()).owner()))
+                        .filter(it -> owner.equals(Peer.ownerOf(it)))
                         .map(RegisteredApplication::name)
                         .findFirst()
                         .orElse("another operator or client (" + owner + ")");

@@ -27,6 +27,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
@@ -40,15 +41,20 @@ import io.craton.hsm.ops.route.application.RegistryResource.KeyFilter;
 import io.craton.hsm.ops.route.application.RegistryResource.NewApplication;
 import io.craton.hsm.ops.route.application.RegistryResource.RegisteredApplications;
 import io.craton.hsm.ops.route.token.RecoveryResource;
+import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.SlotView;
+import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -153,6 +159,63 @@ class RegistryResourceTest {
         }
         assertThat(grant.apply("slot=1 label=www")).doesNotContain("matches");
         assertThat(grant.apply("slot=all label=w*")).doesNotContain("matches");
+    }
+
+    @Test
+    void setsRevokesAndRemovesThePinOfAnApplication() throws UnavailableException {
+        SlotId slot = new SlotId(1);
+        fixture.node.initialize(slot, "payments");
+        fixture.admin.allSlotsAnswer = true;
+        first.change(
+                new ApplicationCommand.Create(
+                        "till", ApplicationCommand.Settings.of(List.of(new Credential.CommonName("till")), List.of())),
+                "anne");
+        UnattendedApi.ApplicationRequest till = new UnattendedApi.ApplicationRequest("till");
+
+        Fixture.assertRefused(setPin("till"), 409, null);
+        Fixture.assertRefused(
+                onToken(AdminOperation.TOKEN_SET_UNATTENDED, new UnattendedApi.ModeRequest(true, Fixture.pin("wrong"))),
+                422,
+                "PIN_INCORRECT");
+        Fixture.value(
+                onToken(AdminOperation.TOKEN_SET_UNATTENDED, new UnattendedApi.ModeRequest(true, Fixture.pin("1234"))),
+                UnattendedApi.Changed.class);
+        Fixture.assertRefused(setPin("nobody"), 404, null);
+        Fixture.value(setPin("till"), UnattendedApi.Changed.class);
+        assertThat(pins()).containsExactly("till: set");
+        assertThat(fixture.node.token(slot).applications()).isZero();
+
+        Fixture.value(onToken(AdminOperation.PIN_REVOKE, till), UnattendedApi.Changed.class);
+        assertThat(pins()).containsExactly("till: revoked");
+        Fixture.value(onToken(AdminOperation.PIN_REMOVE, till), UnattendedApi.Changed.class);
+        Fixture.assertRefused(onToken(AdminOperation.PIN_REMOVE, till), 404, null);
+
+        Fixture.value(setPin("till"), UnattendedApi.Changed.class);
+        Fixture.value(
+                call(AdminOperation.APPLICATION_REVOKE, new Nothing(), "till"),
+                RegistryResource.ApplicationChanged.class);
+        assertThat(pins()).isEmpty();
+        first.change(new ApplicationCommand.Delete("till"), "anne");
+    }
+
+    private RouteResult<?> setPin(String application) {
+        return onToken(
+                AdminOperation.PIN_SET,
+                new UnattendedApi.NewPinRequest(application, Fixture.pin("1234"), Fixture.pin("own-pin-1")));
+    }
+
+    private List<String> pins() {
+        SlotView view = Fixture.value(onToken(AdminOperation.TOKEN_SHOW, new Nothing()), SlotView.class);
+        return Objects.requireNonNull(view.token()).applicationPins().stream()
+                .map(pin -> pin.application() + ": " + pin.words())
+                .toList();
+    }
+
+    private RouteResult<?> onToken(AdminOperation operation, Record request) {
+        List<Route<?, ?>> ofTokens = Stream.concat(
+                        new UnattendedResource(fixture).routes().stream(), new SlotResource(fixture).routes().stream())
+                .toList();
+        return fixture.call(ofTokens, operation.method().name(), operation.path(), request, "slot", "1");
     }
 
     @AfterEach

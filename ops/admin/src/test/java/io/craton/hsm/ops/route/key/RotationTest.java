@@ -233,6 +233,23 @@ class RotationTest {
     }
 
     @Test
+    void rotatesOnScheduleWithoutALoginIfTheTokenIsUnattended() {
+        String key = keys.generate("aes", "data");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "overlap", "1d")));
+        KeyFixture.done(keys.asSecurityOfficer(
+                AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", "1234")));
+        keys.logOut();
+
+        keys.token().clockOffset(Duration.ofDays(100));
+        poll();
+        poll();
+
+        assertThat(scheduler.findings()).isEmpty();
+        keys.logIn();
+        assertThat(column(key, "state")).containsExactly("active", "active");
+    }
+
+    @Test
     void doesNotRotateWithoutAnAuditRecord() {
         String key = keys.generate("aes", "data");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "first", "0")));

@@ -54,7 +54,7 @@ enum ApplicationService {
             "GetSession"),
     LOG_IN(
             "Log in and out",
-            "Verifies a PIN and gives the application access to the token until it logs out",
+            "Verifies a PIN and gives the application access to the token until it logs out; for an unattended token, the node can instead vouch for a caller that it has authenticated",
             Set.of(),
             Map.of(PIN, "W", PIN_KEY, "GEZ", DATA_KEY, "E"),
             "Login",

@@ -54,7 +54,10 @@ final class SspTables {
             "Data sealed with the data key can no longer be decrypted",
             "Yes");
     private static final Zeroization LOGOUT = new Zeroization(
-            "Log out", "The last logout removes the data key from memory", "A PIN is required to recover it", "Yes");
+            "Log out",
+            "The last logout removes the data key from memory, unless the token is unattended",
+            "A PIN is required to recover it",
+            "Yes");
     private static final Zeroization STOP = new Zeroization(
             "Stop the node", "The process wipes its keys and exits", "Process memory is released on exit", "Yes");
     private static final Zeroization REMOVAL =
@@ -150,7 +153,8 @@ final class SspTables {
         return switch (ssp) {
             case SECRET_KEY, PRIVATE_KEY, PUBLIC_KEY ->
                 "Until it is destroyed; for a session key, until the session closes";
-            case DATA_KEY -> "Until the token is initialised; in memory until the last logout";
+            case DATA_KEY ->
+                "Until the token is initialised; in memory until the last logout, or while the token is unattended";
             case CLUSTER_KEY, TLS_KEY -> "Until it is replaced";
             case ATTESTATION_KEY -> "Until it is replaced; in memory for one call";
             case RECOVERY_SECRET -> "For one call; a share until the node is unsealed or the share expires";

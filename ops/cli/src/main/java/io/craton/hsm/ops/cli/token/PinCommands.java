@@ -18,8 +18,15 @@ import picocli.CommandLine.Option;
 /** PINs of tokens. */
 @Command(
         name = "pin",
-        description = "Set user PINs, SO PINs and the minimum PIN length.",
-        subcommands = {PinCommands.Reset.class, PinCommands.ChangeSo.class, PinCommands.Policy.class})
+        description = "Set user PINs, SO PINs, the PINs of applications and the minimum PIN length.",
+        subcommands = {
+            PinCommands.Reset.class,
+            PinCommands.ChangeSo.class,
+            PinCommands.Policy.class,
+            PinCommands.SetOwn.class,
+            PinCommands.Revoke.class,
+            PinCommands.Remove.class
+        })
 public final class PinCommands {
     private PinCommands() {}
 
@@ -101,6 +108,77 @@ public final class PinCommands {
                 JsonNode changed = client.send(AdminOperation.PIN_SET_POLICY, body, token.slot(client));
                 return done(changed, changed.path("words").asText());
             }
+        }
+    }
+
+    /** Base class of the commands for the PIN that one application has for an unattended token. */
+    private abstract static class OfApplication extends OperationCommand {
+        @Mixin
+        private TokenOption token = new TokenOption();
+
+        @Option(
+                names = "--application",
+                required = true,
+                paramLabel = "NAME",
+                description = "A registered application.")
+        private String application = "";
+
+        OfApplication(AdminOperation operation) {
+            super(operation);
+        }
+
+        void addPins(RequestBody body) throws CliException {}
+
+        @Override
+        public final Integer call() throws CliException {
+            int slot = token.slot(client());
+            try (RequestBody body = new RequestBody().put("application", application)) {
+                addPins(body);
+                JsonNode changed = send(body, slot);
+                return done(changed, changed.path("words").asText());
+            }
+        }
+    }
+
+    @Command(
+            name = "set",
+            footer = {"", "Example: craton-admin pin set --token payments --application web"})
+    static final class SetOwn extends OfApplication {
+        @Option(names = "--user-pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+        private @Nullable String userPinFile;
+
+        @Option(
+                names = "--new-pin-file",
+                paramLabel = "FILE",
+                description = "Read the application's new PIN" + SecretSource.HELP)
+        private @Nullable String newPinFile;
+
+        SetOwn() {
+            super(AdminOperation.PIN_SET);
+        }
+
+        @Override
+        void addPins(RequestBody body) throws CliException {
+            body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
+            body.take("newPin", SecretSource.readNew(newPinFile, "New PIN of the application", "--new-pin-file"));
+        }
+    }
+
+    @Command(
+            name = "revoke",
+            footer = {"", "Example: craton-admin pin revoke --token payments --application web"})
+    static final class Revoke extends OfApplication {
+        Revoke() {
+            super(AdminOperation.PIN_REVOKE);
+        }
+    }
+
+    @Command(
+            name = "remove",
+            footer = {"", "Example: craton-admin pin remove --token payments --application web"})
+    static final class Remove extends OfApplication {
+        Remove() {
+            super(AdminOperation.PIN_REMOVE);
         }
     }
 }

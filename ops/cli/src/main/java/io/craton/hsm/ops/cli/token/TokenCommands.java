@@ -20,13 +20,13 @@ import picocli.CommandLine.Option;
 /** Slots and tokens. */
 @Command(
         name = "token",
-        description = "List, create, rename, initialise, unlock, back up and delete tokens.",
+        description = "List, create, rename, unlock, back up and delete tokens.",
         subcommands = {
             TokenCommands.List.class,
             TokenCommands.Show.class,
-            TokenCommands.Create.class,
+            TokenCreateCommand.class,
             TokenCommands.Rename.class,
-            TokenCommands.Init.class,
+            UnattendedCommand.class,
             TokenCommands.ForceInit.class,
             TokenCommands.Unlock.class,
             StatefulSigningCommand.class,
@@ -107,48 +107,6 @@ public final class TokenCommands {
     }
 
     @Command(
-            name = "create",
-            description = {
-                "Create a token with both PINs.",
-                "",
-                "Example: craton-admin token create --label payments --min-pin-length 12"
-            })
-    static final class Create extends AdminCommand {
-        @Option(
-                names = "--label",
-                required = true,
-                paramLabel = "TEXT",
-                description = "Unique label, at most 32 bytes.")
-        private String label = "";
-
-        @Option(names = "--slot", paramLabel = "N", description = "An empty slot (default: the first one).")
-        private @Nullable Integer slot;
-
-        @Option(names = "--min-pin-length", paramLabel = "BYTES", description = "Minimum length of its PINs, 6 to 64.")
-        private @Nullable Integer minPinLength;
-
-        @Mixin
-        private NewPins pins = new NewPins();
-
-        @Override
-        public Integer call() throws CliException {
-            AdminClient client = client();
-            try (RequestBody body = new RequestBody().put("label", label)) {
-                if (slot != null) {
-                    body.put("slot", slot);
-                }
-                if (minPinLength != null) {
-                    body.put("minPinLength", minPinLength);
-                }
-                pins.addTo(body);
-                progress("Creating the token...");
-                JsonNode created = client.send(AdminOperation.TOKEN_CREATE, body);
-                return done(created, created.path("words").asText());
-            }
-        }
-    }
-
-    @Command(
             name = "rename",
             description = {
                 "Change the label of a token. Its keys, PINs, sessions and grants stay. Update the applications that select it by label.",
@@ -164,41 +122,6 @@ public final class TokenCommands {
             try (RequestBody body = new RequestBody().put("label", label)) {
                 JsonNode renamed = client.send(AdminOperation.TOKEN_RENAME, body, slot);
                 return done(renamed, renamed.path("words").asText());
-            }
-        }
-    }
-
-    @Command(
-            name = "init",
-            description = "Initialise the token in a slot, destroying all its objects. A token that is already"
-                    + " initialised requires its current SO PIN.")
-    static final class Init extends OfToken {
-        @Option(names = "--label", required = true, paramLabel = "TEXT", description = "Token label, at most 32 bytes.")
-        private String label = "";
-
-        @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
-        private @Nullable String soPinFile;
-
-        @Mixin
-        private Confirmation confirmation = new Confirmation();
-
-        @Override
-        int call(AdminClient client, int slot) throws CliException {
-            JsonNode found = client.call(AdminOperation.TOKEN_SHOW, slot);
-            boolean exists = found.at("/token/initialized").asBoolean();
-            if (exists) {
-                confirmation.require(() -> TokenText.holds(found) + " This destroys all its objects and its user PIN.");
-            }
-            try (RequestBody body = new RequestBody().put("label", label)) {
-                body.take(
-                        "soPin",
-                        exists
-                                ? SecretSource.read(soPinFile, "SO PIN", "--so-pin-file")
-                                : SecretSource.readNew(soPinFile, "SO PIN", "--so-pin-file"));
-                progress("Initialising the token in slot " + slot + "...");
-                return done(
-                        client.send(AdminOperation.TOKEN_INIT, body, slot),
-                        "The token in slot " + slot + " is initialised. Set its user PIN with 'pin reset'.");
             }
         }
     }
@@ -235,7 +158,7 @@ public final class TokenCommands {
     @Command(
             name = "unlock",
             description = "Unlock a token PIN for all applications (resets the failed attempt counters). The PIN is"
-                    + " not required and does not change.")
+                    + " not required and does not change. 'user' includes the applications' own PINs.")
     static final class Unlock extends OfToken {
         @Option(
                 names = "--pin",

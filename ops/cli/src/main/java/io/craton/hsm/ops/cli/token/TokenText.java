@@ -59,9 +59,18 @@ final class TokenText {
             facts.row("label", token.path("label").asText())
                     .row("serial", token.path("serial").asText())
                     .row("contents", contents(token))
+                    .row(
+                            "mode",
+                            token.path("unattended").asBoolean()
+                                    ? "unattended: the cluster key opens its keys without a PIN"
+                                    : "attended: only a PIN opens its private keys")
                     .row("sessions", token.path("sessions").asText())
                     .row("user PIN", token.at("/userPin/words").asText())
                     .row("SO PIN", token.at("/soPin/words").asText());
+            token.path("applicationPins")
+                    .forEach(pin -> facts.row(
+                            "PIN of " + pin.path("application").asText(),
+                            pin.path("words").asText()));
         }
         facts.row("minimum PIN length", token.path("minPinLength").asText())
                 .row("grants for this slot", ClusterText.joined(token.at("/grants/named")))

@@ -10,6 +10,7 @@ import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -18,8 +19,13 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.formats.file.PrivateFile;
@@ -37,6 +43,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -56,6 +65,8 @@ public record PendingRevocations(
     private static final Logger LOG = LoggerFactory.getLogger(PendingRevocations.class);
     private static final String FILE = "revocations";
     private static final OperatorId AUTHOR = new OperatorId("node", "restore");
+
+    private static final ApplicationId NO_PROCESS = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
 
     /** For one revocation. The first one also waits for the elections. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -149,6 +160,8 @@ public record PendingRevocations(
             case Revocation.OfCertificate(String name, String serial) ->
                 revoke(new CertificateRevocation(name, serial, AUTHOR, atMillis));
             case Revocation.OfCredential it -> remove(it);
+            case Revocation.OfApplicationPin it -> revoke(it, deadlineNanos);
+            case Revocation.OfUnattended(int slot) -> restrict(slot, new UnattendedChange.Disabled(), deadlineNanos);
             case Revocation.OfBreakGlass _ -> signIns.disableBreakGlass();
             case Revocation.OfSignIns it when it.withSecondFactor() -> signIns.resetSecondFactor(it.operator());
             case Revocation.OfSignIns it -> signIns.endSessions(it.operator());
@@ -167,6 +180,30 @@ public record PendingRevocations(
                         instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
                 && fault != Fault.SLOT_ID_INVALID) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
+        }
+    }
+
+    private void revoke(Revocation.OfApplicationPin it, long deadlineNanos) throws UnavailableException {
+        Optional<OwnerId> owner = applications
+                .read()
+                .find(it.application())
+                .filter(found -> !found.revoked())
+                .map(Peer::ownerOf);
+        if (owner.isPresent()) {
+            restrict(it.slot(), new UnattendedChange.PinRevoked(owner.get(), it.application()), deadlineNanos);
+        }
+    }
+
+    /** A token that the backup lacks, or that is attended or full, has no such PIN. */
+    private void restrict(int slot, UnattendedChange.Restriction change, long deadlineNanos)
+            throws UnavailableException {
+        // The token records no result for the request, so its number only has to differ from those in progress.
+        RequestId by = new RequestId(NO_PROCESS, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
+        if (admin.tokenManager().restrict(new SlotId(slot), change, by, deadlineNanos)
+                        instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+                && !Set.of(Fault.SLOT_ID_INVALID, Fault.ACTION_PROHIBITED, Fault.DEVICE_MEMORY)
+                        .contains(fault)) {
+            throw new UnavailableException("slot " + slot + " returned " + fault);
         }
     }
 

@@ -22,6 +22,12 @@ sealed interface Revocation {
 
     record OfCredential(String application, Credential credential) implements Revocation {}
 
+    /** The PIN that the backup has for an application was revoked, removed or replaced. */
+    record OfApplicationPin(int slot, String application) implements Revocation {}
+
+    /** A token was made attended, which also removed the PINs of its applications. */
+    record OfUnattended(int slot) implements Revocation {}
+
     /** The password that the backup has was replaced or disabled. */
     record OfBreakGlass() implements Revocation {}
 
@@ -58,6 +64,9 @@ sealed interface Revocation {
                         name,
                         CertificateRevocation.serialOf(details.path("serial").asText())));
             case APPLICATION_SET -> credentials(details, "removeCredentials");
+            case PIN_SET, PIN_REVOKE, PIN_REMOVE -> pin(record);
+            case TOKEN_SET_UNATTENDED ->
+                details.path("unattended").asBoolean() ? List.of() : List.of(new OfUnattended(record.slot()));
             case BREAK_GLASS_ROTATE, BREAK_GLASS_DISABLE -> List.of(new OfBreakGlass());
             case OPERATOR_END_SESSIONS -> signIns(details, false);
             case OPERATOR_RESET_SECOND_FACTOR -> signIns(details, true);
@@ -83,6 +92,11 @@ sealed interface Revocation {
             case APPLICATION_SET -> credentials(details, "addCredentials");
             case BREAK_GLASS_ROTATE -> isInBackup ? List.of(new OfBreakGlass()) : List.of();
             case OPERATOR_RESET_SECOND_FACTOR -> isInBackup ? signIns(details, true) : List.of();
+            case PIN_SET, PIN_REMOVE -> isInBackup ? pin(record) : List.of();
+            case TOKEN_SET_UNATTENDED ->
+                isInBackup && details.path("unattended").asBoolean()
+                        ? List.of(new OfUnattended(record.slot()))
+                        : List.of();
             case ROLE_GRANT -> roles(details);
             case APPLICATION_CREATE ->
                 isInBackup ? List.of(new OfApplication(name, false), new OfApplication(name, true)) : List.of();
@@ -91,6 +105,11 @@ sealed interface Revocation {
                 isInBackup ? List.of(new OfProvider(details.path("provider").asText())) : List.of();
             case null, default -> List.of();
         };
+    }
+
+    private static List<Revocation> pin(AuditRecord record) {
+        return List.of(new OfApplicationPin(
+                record.slot(), record.details().path("application").asText()));
     }
 
     private static List<Revocation> keys(AuditRecord record, String detail, KeyState to) {

@@ -110,6 +110,28 @@ class LaterChangesTest {
     }
 
     @Test
+    void doesNotReviveThePinsOfApplicationsOrAnUnattendedToken() throws IOException {
+        Act.Detail slot = detail("slot", "1");
+        done(-3, "token.set-unattended", slot, detail("unattended", false));
+        done(-2, "token.set-unattended", slot, detail("unattended", true));
+        done(-2, "pin.revoke", slot, detail("application", "kept"));
+        done(-1, "pin.set", slot, detail("application", "kept"));
+        done(1, "pin.revoke", slot, detail("application", "web"));
+        done(2, "pin.set", slot, detail("application", "web"));
+        done(3, "pin.set", slot, detail("application", "replaced"));
+        done(4, "pin.remove", slot, detail("application", "removed"));
+        done(5, "token.set-unattended", detail("slot", "2"), detail("unattended", false));
+        done(6, "token.set-unattended", detail("slot", "2"), detail("unattended", true));
+
+        assertThat(pending(read(log.toString())))
+                .containsExactly(
+                        new Revocation.OfApplicationPin(1, "web"),
+                        new Revocation.OfApplicationPin(1, "replaced"),
+                        new Revocation.OfApplicationPin(1, "removed"),
+                        new Revocation.OfUnattended(2));
+    }
+
+    @Test
     void doesNotReviveAReplacedBreakGlassPassword() throws IOException {
         done(1, "break-glass.rotate");
 

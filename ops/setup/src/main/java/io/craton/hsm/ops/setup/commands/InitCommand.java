@@ -47,8 +47,7 @@ public final class InitCommand extends FilesCommand {
                    --ca %2$s/ca/ca.pem \\
                    --certificate %2$s/operators/security-officer.pem \\
                    --private-key %2$s/operators/security-officer.key
-                 craton-admin token init --slot 0 --label first
-                 craton-admin pin reset --slot 0
+                 craton-admin token create --label first --unattended
             5. Issue a certificate for each application, register it, and grant it keys:
                  %s client-certificate --home %2$s NAME
                  craton-admin application create NAME

@@ -72,6 +72,12 @@ final class FirstToken {
         if (!token.at("/userPin/set").asBoolean() && Files.exists(soPinFile())) {
             change(AdminOperation.PIN_RESET, Map.of("soPin", pin(soPinFile()), "newPin", pin(userPinFile())));
         }
+        // A token that has keys is in use, and an operator may have made it attended on purpose.
+        if (!token.path("unattended").asBoolean()
+                && token.path("objects").asInt() == 0
+                && Files.exists(userPinFile())) {
+            change(AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", pin(userPinFile())));
+        }
         return Optional.empty();
     }
 

@@ -32,7 +32,7 @@ final class KeyProtectionChoice {
             List.of(ProtectionMethod.PASSPHRASE, ProtectionMethod.TPM, ProtectionMethod.FILE);
 
     private static final String QUESTION = """
-            The cluster key and a node's disk together open every token that is logged in.
+            The cluster key and a node's disk together open every token that is unattended or logged in.
             How do you want to protect the cluster key? You can change this later, also to shares.
 
               passphrase  Someone enters a passphrase whenever a node starts.

@@ -31,6 +31,8 @@ final class Summary {
               echo hello | sudo sh -c "$tool --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig"
 
             To let an application use a key, register it (see docs/operate/applications.md).
+            The token is unattended: each application can have its own PIN, but the cluster key with a disk or
+            a backup opens its keys without one (see docs/operate/unattended-tokens.md).
 
             Before you store keys that matter (see docs/install/cluster-setup.md):
 

@@ -1,0 +1,31 @@
+package io.craton.hsm.ops.api.token;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Pin;
+
+/** The operations on unattended tokens, and on the PINs that applications have for them. Each has the path variable {@code slot}. */
+public final class UnattendedApi {
+    public static final Endpoint<ModeRequest, Changed> SET_MODE =
+            new Endpoint<>(AdminOperation.TOKEN_SET_UNATTENDED, ModeRequest.class, Changed.class);
+    public static final Endpoint<NewPinRequest, Changed> SET_PIN =
+            new Endpoint<>(AdminOperation.PIN_SET, NewPinRequest.class, Changed.class);
+    public static final Endpoint<ApplicationRequest, Changed> REVOKE_PIN =
+            new Endpoint<>(AdminOperation.PIN_REVOKE, ApplicationRequest.class, Changed.class);
+    public static final Endpoint<ApplicationRequest, Changed> REMOVE_PIN =
+            new Endpoint<>(AdminOperation.PIN_REMOVE, ApplicationRequest.class, Changed.class);
+
+    public record ModeRequest(Boolean unattended, Pin userPin) implements OnRecord {}
+
+    /** @param application the name of a registered application */
+    public record NewPinRequest(String application, Pin userPin, Pin newPin) implements OnRecord {}
+
+    /** @param application the name of a registered application */
+    public record ApplicationRequest(String application) implements OnRecord {}
+
+    /** @param words the result, for people */
+    public record Changed(String words) {}
+
+    private UnattendedApi() {}
+}

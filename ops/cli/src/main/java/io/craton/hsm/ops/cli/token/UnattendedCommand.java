@@ -1,0 +1,59 @@
+package io.craton.hsm.ops.cli.token;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TokenOption;
+import io.craton.hsm.ops.program.ExitCode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a token unattended, or attended again. */
+@Command(
+        name = "unattended",
+        description = {
+            "Make a token unattended (on), or attended again (off). Requires the user PIN.",
+            "An unattended token rotates keys on schedule while nobody is logged in, and each application can have its own PIN. The cost: the cluster key with a disk or a backup opens all its keys without a PIN.",
+            "",
+            "Example: craton-admin token unattended on --token payments"
+        })
+final class UnattendedCommand extends AdminCommand {
+    @Parameters(paramLabel = "on|off", description = "'off' also removes the PINs of all applications.")
+    private String mode = "";
+
+    @Mixin
+    private TokenOption token = new TokenOption();
+
+    @Option(names = "--user-pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+    private @Nullable String userPinFile;
+
+    @Mixin
+    private Confirmation confirmation = new Confirmation();
+
+    @Override
+    public Integer call() throws CliException {
+        boolean isOn = mode.equals("on");
+        if (!isOn && !mode.equals("off")) {
+            throw new CliException(ExitCode.USAGE, "specify 'on' or 'off'");
+        }
+        AdminClient client = client();
+        int slot = token.slot(client);
+        confirmation.require(() -> TokenText.holds(client.call(AdminOperation.TOKEN_SHOW, slot))
+                + (isOn
+                        ? " From now on, the cluster key with a disk or a backup opens its keys without a PIN."
+                        : " This removes the PINs of all applications, also revoked ones, and ends their logins."));
+        try (RequestBody body = new RequestBody().put("unattended", isOn)) {
+            body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
+            JsonNode changed = client.send(AdminOperation.TOKEN_SET_UNATTENDED, body, slot);
+            return done(changed, changed.path("words").asText());
+        }
+    }
+}
