@@ -1,11 +1,9 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.key.ShownKey
 @import io.craton.hsm.ops.console.page.Frame
 @param Frame frame
-@param JsonNode details
+@param ShownKey shown
 @param boolean loggedIn
-@param String path
-@param String selection
 !{String nonce = "8 to 256 ASCII characters without spaces. The verifier chooses it, and so knows that the statement is new.";}
 <div class="columns">
   <section aria-labelledby="statements">
@@ -13,10 +11,10 @@
     <p>An attestation tells a verifier where this key comes from and how it is protected. A usage statement adds the counters of its usage limits. Both are signed with the cluster's <a href="/attestation">attestation key</a>.</p>
     @if(loggedIn && frame.may(AdminOperation.KEY_ATTEST))
       <div class="row">
-        @template.ui.dialog(frame = frame, label = "Create attestation", action = path + "/attest", cli = "craton-admin key attest" + selection + " --nonce NONCE", content = @`
+        @template.ui.dialog(frame = frame, label = "Create attestation", action = shown.forms() + "/attest", cli = "craton-admin key attest" + shown.selection() + " --nonce NONCE", content = @`
           @template.ui.field(label = "Nonce (optional)", name = "nonce", pattern = "[!-~]{8,256}", hint = nonce)
         `)
-        @template.ui.dialog(frame = frame, label = "Create usage statement", action = path + "/usage-statement", cli = "craton-admin key usage-statement" + selection + " --nonce NONCE", content = @`
+        @template.ui.dialog(frame = frame, label = "Create usage statement", action = shown.forms() + "/usage-statement", cli = "craton-admin key usage-statement" + shown.selection() + " --nonce NONCE", content = @`
           @template.ui.field(label = "Nonce (optional)", name = "nonce", pattern = "[!-~]{8,256}", hint = nonce)
         `)
       </div>
@@ -24,12 +22,12 @@
   </section>
   <section aria-labelledby="transfer">
     <h2 id="transfer">Transfer</h2>
-    @if(!details.at("/objects/0/extractable").asBoolean())
+    @if(!shown.main().extractable())
       <p class="muted">This key is not extractable, so it cannot be transferred.</p>
     @else
-      <p>You can send a copy of this key to a token whose <a href="/slots/${details.path("slot").asText()}/transfer">transport key</a> the security officer trusts.</p>
+      <p>You can send a copy of this key to a token whose <a href="/slots/${shown.details().slot()}/transfer">transport key</a> the security officer trusts.</p>
       @if(loggedIn && frame.may(AdminOperation.TRANSFER_EXPORT))
-        @template.ui.dialog(frame = frame, label = "Create transfer file", action = path + "/transfer", cli = "craton-admin transfer export" + selection + " --to NAME", content = @`
+        @template.ui.dialog(frame = frame, label = "Create transfer file", action = shown.forms() + "/transfer", cli = "craton-admin transfer export" + shown.selection() + " --to NAME", content = @`
           @template.ui.field(label = "Transport key", name = "to", required = true, hint = "Its label or fingerprint. The copy does not follow later changes of this key's state.")
         `)
       @endif

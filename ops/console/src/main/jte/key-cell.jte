@@ -1,29 +1,29 @@
-@import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.ops.console.page.Format
-@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.console.key.KeyColumn
 @import io.craton.hsm.ops.console.key.KeyFormat
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
 @param Frame frame
-@param JsonNode key
+@param KeyEntry key
 @param KeyColumn column
 @if(column == KeyColumn.TYPE)
-  ${key.path("algorithm").asText().isEmpty() ? "–" : key.path("algorithm").asText()}
+  ${key.algorithm().isEmpty() ? "–" : key.algorithm()}
 @elseif(column == KeyColumn.ID)
-  @if(key.path("id").asText().isEmpty())–@else@template.ui.code(value = key.path("id").asText(), what = "the ID", shown = Format.shortened(key.path("id").asText()))@endif
+  @if(key.id().isEmpty())–@else@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))@endif
 @elseif(column == KeyColumn.USAGE)
-  ${key.path("usages").isEmpty() ? "–" : Format.joined(key.path("usages"))}
+  ${key.usages().isEmpty() ? "–" : String.join(", ", key.usages())}
 @elseif(column == KeyColumn.STATE)
-  @if(key.has("keyType"))
-    @template.ui.badge(text = KeyFormat.state(key), tone = KeyFormat.tone(key))
+  @if(key.keyType() != null)
+    @template.ui.badge(text = KeyFormat.state(KeyFormat.shownState(key)), tone = KeyFormat.tone(KeyFormat.shownState(key)))
   @endif
 @elseif(column == KeyColumn.VALID_UNTIL)
-  ${key.path("validUntil").asText("–")}
+  ${key.validUntil() == null ? "–" : key.validUntil()}
 @elseif(column == KeyColumn.CREATED)
-  @template.ui.time(frame = frame, at = key.path("createdAt").asText(), style = "date", none = "not recorded")
-  @if(key.has("createdBy")) by ${key.path("createdBy").asText()}@endif
+  @template.ui.time(frame = frame, at = key.createdAt(), style = "date", none = "not recorded")
+  @if(key.createdBy() != null) by ${key.createdBy()}@endif
 @elseif(column == KeyColumn.LAST_USED)
-  @template.ui.time(frame = frame, at = key.path("lastUsedAt").asText(), style = "ago", none = "–")
-  @if(key.has("lastUsedBy")) by ${key.path("lastUsedBy").asText()}@endif
+  @template.ui.time(frame = frame, at = key.lastUsedAt(), style = "ago", none = "–")
+  @if(key.lastUsedBy() != null) by ${key.lastUsedBy()}@endif
 @else
-  ${Format.count(key.path("uses").asLong())}
+  ${Format.count(key.uses())}
 @endif

@@ -3,8 +3,9 @@
 @import java.util.List
 @param Frame frame
 @param String slot
+@param String token
 @if(frame.may(AdminOperation.KEY_GENERATE))
-  @template.ui.dialog(frame = frame, label = "Generate key", style = "primary", action = "/slots/" + slot + "/generate", cli = "craton-admin key generate --slot " + slot + " --type TYPE --label LABEL", content = @`
+  @template.ui.dialog(frame = frame, label = "Generate key", style = "primary", action = "/slots/" + slot + "/generate", cli = "craton-admin key generate" + token + " --type TYPE --label LABEL", content = @`
     <p class="muted">The key is generated in the HSM and can never be exported.</p>
     @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the key by its label.")
     @template.ui.select(label = "Type", name = "type", options = List.of("ec", "EC key pair", "rsa", "RSA key pair", "ed25519", "Ed25519 key pair", "hss", "HSS key pair (stateful)", "xmss", "XMSS key pair (stateful)", "aes", "AES key", "generic-secret", "HMAC key"))
@@ -31,7 +32,7 @@
   `)
 @endif
 @if(frame.may(AdminOperation.KEY_IMPORT))
-  @template.ui.dialog(frame = frame, label = "Import", title = "Import a key or certificate", action = "/slots/" + slot + "/import", cli = "craton-admin key import --slot " + slot + " --label LABEL FILE", content = @`
+  @template.ui.dialog(frame = frame, label = "Import", title = "Import a key or certificate", action = "/slots/" + slot + "/import", cli = "craton-admin key import" + token + " --label LABEL FILE", content = @`
     @template.ui.select(label = "Source", name = "source", options = List.of("text", "PEM text", "file", "File (PKCS#12, JKS, DER, PEM)"))
     <div data-when="source=text">
       @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN PRIVATE KEY-----", hint = "A private key, a public key, or certificates.")

@@ -1,23 +1,22 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.api.key.ObjectView
+@import io.craton.hsm.ops.console.key.ShownKey
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.List
 @import java.util.Map
 @param Frame frame
-@param JsonNode details
-@param String path
-@param String selection
-!{JsonNode main = details.path("objects").path(0);}
-!{boolean isReadable = main.path("extractable").asBoolean() && !main.path("sensitive").asBoolean();}
-!{boolean isSecret = main.path("objectClass").asText().equals("secret-key");}
+@param ShownKey shown
+!{ObjectView main = shown.main();}
+!{boolean isReadable = main.extractable() && !main.sensitive();}
+!{boolean isSecret = "secret-key".equals(main.objectClass());}
 @if(frame.may(AdminOperation.KEY_EXPORT) && isReadable)
-  @template.ui.dialog(frame = frame, label = "Export", title = "Export the key", action = path + "/export", cli = "craton-admin key export" + selection + " --format pkcs12 --file FILE", content = @`
+  @template.ui.dialog(frame = frame, label = "Export", title = "Export the key", action = shown.forms() + "/export", cli = "craton-admin key export" + shown.selection() + " --format pkcs12 --file FILE", content = @`
     <p class="muted">Anyone with the file and its password has the key. The HSM cannot suspend, limit or audit that copy.</p>
     @template.ui.select(label = "Format", name = "format", options = isSecret ? List.of("pkcs12", "PKCS#12 (Java keystore)") : List.of("pkcs12", "PKCS#12, also for Java", "pem", "PEM with certificates", "pkcs8", "PKCS#8 (DER)", "jks", "JKS (weak encryption)"))
     @template.ui.field(label = "Password of the file", name = "password", type = "password", required = true, pattern = ".{12,}", hint = "At least 12 characters.")
   `)
-@elseif(frame.may(AdminOperation.KEY_EXPORT) && !details.path("certificates").isEmpty())
-  @template.ui.dialog(frame = frame, label = "Export chain", title = "Export the certificate chain", action = path + "/export", fields = Map.of("certificatesOnly", "true"), cli = "craton-admin key export" + selection + " --certificates-only --file FILE", content = @`
+@elseif(frame.may(AdminOperation.KEY_EXPORT) && !shown.details().certificates().isEmpty())
+  @template.ui.dialog(frame = frame, label = "Export chain", title = "Export the certificate chain", action = shown.forms() + "/export", fields = Map.of("certificatesOnly", "true"), cli = "craton-admin key export" + shown.selection() + " --certificates-only --file FILE", content = @`
     <p class="muted">The file contains the newest certificate and its issuers, and no private key.</p>
     @template.ui.select(label = "Format", name = "format", options = List.of("pem", "PEM", "pkcs12", "PKCS#12, also for Java", "jks", "JKS"))
     <div data-when="format=pkcs12,jks">

@@ -1,74 +1,96 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.api.key.KeyDetails
+@import io.craton.hsm.ops.api.key.KeyEntry
+@import io.craton.hsm.ops.api.key.KeyLimitView
+@import io.craton.hsm.ops.api.key.KeyStateView
+@import io.craton.hsm.ops.api.key.VersionList
+@import io.craton.hsm.ops.console.key.KeyFormat
+@import io.craton.hsm.ops.console.key.ShownKey
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
-@import io.craton.hsm.ops.console.key.KeyFormat
 @param Frame frame
-@param JsonNode details
-!{JsonNode key = details.path("key");}
+@param ShownKey shown
+@param KeyLimitView limits
+@param VersionList versions
+!{KeyEntry key = shown.entry();}
+!{String state = KeyFormat.shownState(key, limits);}
 <dl class="facts">
-  @if(key.has("keyType"))
-    @template.ui.fact(name = "Type", value = key.path("algorithm").asText())
+  @if(key.keyType() != null)
+    @template.ui.fact(name = "Type", value = key.algorithm())
     @template.ui.fact(name = "Usage", value = KeyFormat.usages(key))
   @endif
-  @if(key.has("keyType"))
-    @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(key), tone = KeyFormat.tone(key)) ${KeyFormat.consequence(key)}`)
+  @if(key.keyType() != null)
+    @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(state), tone = KeyFormat.tone(state)) ${KeyFormat.consequence(state)}`)
   @endif
-  !{JsonNode recorded = details.path("stateRecord");}
-  @if(recorded.has("changedTo"))
-    @template.ui.fact(name = "Last change", content = @`Set to ${recorded.path("changedTo").asText()} by ${recorded.path("changedBy").asText()}, @template.ui.time(frame = frame, at = recorded.path("changedAt").asText()): ${recorded.path("reason").asText()}`)
+  @if(key.deletionAt() != null)
+    @template.ui.fact(name = "Deletion", content = @`@template.ui.badge(text = "Scheduled", tone = "bad") All versions will be destroyed on @template.ui.time(frame = frame, at = key.deletionAt())`)
   @endif
-  @if(recorded.has("deactivatesAt"))
-    @template.ui.fact(name = "Deactivation", content = @`@template.ui.time(frame = frame, at = recorded.path("deactivatesAt").asText()): ${recorded.path("deactivationReason").asText()}`)
+  @template.ui.fact(name = "Parts", value = KeyFormat.parts(shown.details()))
+  @if(versions != null)
+    @for(VersionList.VersionEntry version : versions.versions())
+      @if(version.key().equals(key.key()))
+        @template.ui.fact(name = "Version", content = @`${version.version()} (${version.stage()})@if(versions.versions().size() > 1), one of <a href="${shown.link()}?view=versions">${versions.versions().size()} versions</a>@endif@if(versions.schedule() != null); rotated every ${versions.schedule().every()}@endif`)
+      @endif
+    @endfor
+  @endif
+  @if(limits != null)
+    @template.ui.fact(name = "Limits", value = KeyFormat.limits(limits))
+  @endif
+  !{KeyStateView recorded = shown.details().stateRecord();}
+  @if(recorded != null && recorded.changedTo() != null)
+    @template.ui.fact(name = "Last change", content = @`Set to ${recorded.changedTo()} by ${recorded.changedBy()}, @template.ui.time(frame = frame, at = recorded.changedAt()): ${recorded.reason()}`)
+  @endif
+  @if(recorded != null && recorded.deactivatesAt() != null)
+    @template.ui.fact(name = "Deactivation", content = @`@template.ui.time(frame = frame, at = recorded.deactivatesAt()): ${recorded.deactivationReason()}`)
   @endif
   @template.ui.fact(name = "Validity", value = KeyFormat.validity(key))
-  @template.ui.fact(name = "Protection", value = KeyFormat.sentences(details.path("protection")))
-  @if(!key.path("id").asText().isEmpty())
-    @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.path("id").asText(), what = "the ID", shown = Format.shortened(key.path("id").asText()))`)
+  @template.ui.fact(name = "Protection", value = String.join(" ", shown.details().protection()))
+  @if(!key.id().isEmpty())
+    @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))`)
   @endif
-  @template.ui.fact(name = "Created", content = @`@template.ui.time(frame = frame, at = key.path("createdAt").asText(), none = "not recorded")@if(key.has("createdBy")) by ${key.path("createdBy").asText()}@endif`)
-  @if(key.has("keyType"))
-    @template.ui.fact(name = "Last used", content = @`@template.ui.time(frame = frame, at = key.path("lastUsedAt").asText(), none = "no use recorded")@if(key.has("lastUsedBy")) by ${key.path("lastUsedBy").asText()}@endif`)
+  @template.ui.fact(name = "Created", content = @`@template.ui.time(frame = frame, at = key.createdAt(), none = "not recorded")@if(key.createdBy() != null) by ${key.createdBy()}@endif`)
+  @if(key.keyType() != null)
+    @template.ui.fact(name = "Last used", content = @`@template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by ${key.lastUsedBy()}@endif`)
   @endif
 </dl>
-@if(key.has("keyType"))
-  @if(!details.path("recentUsers").isEmpty())
-    @template.ui.chart(frame = frame, chart = KeyFormat.chart(details.path("days")), figure = Format.count(key.path("uses").asLong()) + " in total")
-  @elseif(key.has("lastUsedAt"))
-    <p class="muted">${Format.count(key.path("uses").asLong())} uses in total. The token keeps no daily counts for this key, because it has reached its limit.</p>
+@if(key.keyType() != null)
+  @if(!shown.details().recentUsers().isEmpty())
+    @template.ui.chart(frame = frame, chart = KeyFormat.chart(shown.details().days()), figure = Format.count(key.uses()) + " in total")
+  @elseif(key.lastUsedAt() != null)
+    <p class="muted">${Format.count(key.uses())} uses in total. The token keeps no daily counts for this key, because it has reached its limit.</p>
   @endif
   <div class="columns">
     <section aria-labelledby="permitted">
       <h2 id="permitted">Permitted users</h2>
-      @if(!details.has("permittedUsers"))
+      @if(shown.details().permittedUsers() == null)
         <p class="muted">Not known while this node starts.</p>
-      @elseif(details.path("permittedUsers").isEmpty())
+      @elseif(shown.details().permittedUsers().isEmpty())
         <p class="muted">No application has a grant to use this key.</p>
       @else
-        <p>@for(int i = 0; i < details.path("permittedUsers").size(); i++)!{String name = details.path("permittedUsers").path(i).asText();}${i == 0 ? "" : ", "}@if(frame.may(Frame.Section.APPLICATIONS))<a href="/applications/${KeyFormat.segment(name)}">${name}</a>@else${name}@endif@endfor</p>
+        <p>@for(int i = 0; i < shown.details().permittedUsers().size(); i++)!{String name = shown.details().permittedUsers().get(i);}${i == 0 ? "" : ", "}@if(frame.may(Frame.Section.APPLICATIONS))<a href="/applications/${KeyFormat.segment(name)}">${name}</a>@else${name}@endif@endfor</p>
       @endif
       <p class="muted small">Applications also need the user PIN for a private key. Operators who manage keys and know the PIN can sign certificate requests.</p>
     </section>
     <section aria-labelledby="recent">
       <h2 id="recent">Recent users</h2>
-      @if(details.path("recentUsers").isEmpty())
+      @if(shown.details().recentUsers().isEmpty())
         <p class="muted">None recorded. A use appears here after about ten seconds.</p>
       @else
         <table>
           <thead><tr><th scope="col">Name</th><th scope="col">Last use</th><th scope="col" class="num">Uses</th></tr></thead>
           <tbody>
-          @for(JsonNode user : details.path("recentUsers"))
+          @for(KeyDetails.RecentUser user : shown.details().recentUsers())
             <tr>
-              <th scope="row">${user.path("name").asText()}@if(user.path("kind").asText().equals("operator")) <span class="muted">(operator)</span>@endif</th>
-              <td>@template.ui.time(frame = frame, at = user.path("lastUsedAt").asText(), style = "ago")</td>
-              <td class="num">${Format.count(user.path("uses").asLong())}</td>
+              <th scope="row">${user.name()}@if(user.kind().equals("operator")) <span class="muted">(operator)</span>@endif</th>
+              <td>@template.ui.time(frame = frame, at = user.lastUsedAt(), style = "ago")</td>
+              <td class="num">${Format.count(user.uses())}</td>
             </tr>
           @endfor
           </tbody>
         </table>
       @endif
       @if(frame.may(AdminOperation.AUDIT_KEY_USAGE))
-        <p><a href="/audit/usage?slot=${details.path("slot").asText()}&amp;handle=${key.path("key").asText()}">Who used this key, according to the audit log</a></p>
+        <p><a href="/audit/usage?slot=${shown.details().slot()}&amp;handle=${key.key()}">Who used this key, according to the audit log</a></p>
       @else
         <p class="muted small">Operators who may read the audit log can see every use.</p>
       @endif

@@ -1,33 +1,31 @@
 <%-- The buttons that change the state of a key. --%>
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.core.lifecycle.KeyState
-@import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.key.KeyFormat
+@import io.craton.hsm.ops.console.key.ShownKey
+@import io.craton.hsm.ops.console.page.Frame
 @param Frame frame
-@param JsonNode details
-@param String path
-@param String selection
-!{String label = KeyFormat.label(details.path("key"));}
-!{String options = selection + " --reason REASON";}
+@param ShownKey shown
+!{String label = KeyFormat.label(shown.entry());}
+!{String options = shown.selection() + " --reason REASON";}
 !{var reason = @`@template.ui.field(label = "Reason", name = "reason", required = true, hint = "The token and the audit log keep it.")`;}
-@if(KeyFormat.mayBecome(details, KeyState.ACTIVE) && frame.may(AdminOperation.KEY_ACTIVATE))
-  @template.ui.dialog(frame = frame, label = "Activate", about = label, action = path + "/activate", cli = "craton-admin key activate" + options, content = @`
+@if(KeyFormat.mayBecome(shown.details(), KeyState.ACTIVE) && frame.may(AdminOperation.KEY_ACTIVATE))
+  @template.ui.dialog(frame = frame, label = "Activate", about = label, action = shown.forms() + "/activate", cli = "craton-admin key activate" + options, content = @`
     <p class="muted">Applications can use the key at once.</p>
     ${reason}
   `)
 @endif
-@if(KeyFormat.mayBecome(details, KeyState.SUSPENDED) && frame.may(AdminOperation.KEY_SUSPEND))
-  @template.ui.dialog(frame = frame, label = "Suspend", about = label, action = path + "/suspend", cli = "craton-admin key suspend" + options, content = @`
+@if(KeyFormat.mayBecome(shown.details(), KeyState.SUSPENDED) && frame.may(AdminOperation.KEY_SUSPEND))
+  @template.ui.dialog(frame = frame, label = "Suspend", about = label, action = shown.forms() + "/suspend", cli = "craton-admin key suspend" + options, content = @`
     <p class="muted">Applications can only verify, decrypt and unwrap with the key until it is activated again.</p>
     ${reason}
   `)
 @endif
-@if(KeyFormat.mayBecome(details, KeyState.DEACTIVATED) && frame.may(AdminOperation.KEY_DEACTIVATE))
-  @template.ui.confirm(frame = frame, label = "Deactivate", about = label, action = path + "/deactivate", cli = "craton-admin key deactivate" + options, loss = "The key will never sign or encrypt again. It can still verify, decrypt and unwrap.", content = reason)
+@if(KeyFormat.mayBecome(shown.details(), KeyState.DEACTIVATED) && frame.may(AdminOperation.KEY_DEACTIVATE))
+  @template.ui.confirm(frame = frame, label = "Deactivate", about = label, action = shown.forms() + "/deactivate", cli = "craton-admin key deactivate" + options, loss = "The key will never sign or encrypt again. It can still verify, decrypt and unwrap.", content = reason)
 @endif
-@if(KeyFormat.mayBecome(details, KeyState.COMPROMISED) && frame.may(AdminOperation.KEY_COMPROMISE))
-  @template.ui.dialog(frame = frame, label = "Mark as compromised", title = "Mark " + label + " as compromised?", danger = true, action = path + "/compromise", cli = "craton-admin key compromise" + options, content = @`
+@if(KeyFormat.mayBecome(shown.details(), KeyState.COMPROMISED) && frame.may(AdminOperation.KEY_COMPROMISE))
+  @template.ui.dialog(frame = frame, label = "Mark as compromised", title = "Mark " + label + " as compromised?", danger = true, action = shown.forms() + "/compromise", cli = "craton-admin key compromise" + options, content = @`
     <p class="loss">The key will never sign or encrypt again. Revoke its certificates at your CA.</p>
     ${reason}
   `)

@@ -1,53 +1,57 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
-@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.api.key.KeyEntry
+@import io.craton.hsm.ops.api.key.KeyLimitView
+@import io.craton.hsm.ops.api.key.VersionList
 @import io.craton.hsm.ops.console.key.KeyFormat
+@import io.craton.hsm.ops.console.key.ShownKey
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
 @import java.util.Map
 @import java.util.stream.Stream
 @param Frame frame
-@param JsonNode details
-@param JsonNode limits
+@param ShownKey shown
 @param boolean loggedIn
 @param String view
-!{JsonNode key = details.path("key");}
-!{String slot = details.path("slot").asText();}
-!{String path = "/slots/" + slot + "/keys/" + key.path("key").asText();}
-!{String selection = " --slot " + slot + " --handle " + key.path("key").asText();}
-!{boolean hasSecret = List.of("key-pair", "private-key", "secret-key").contains(key.path("kind").asText());}
-!{boolean hasPublicPart = details.has("publicKey") || !details.path("certificates").isEmpty();}
-@template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + details.path("token").asText() + ".", actions = @`
-  <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
+@param KeyLimitView limits = null
+@param VersionList versions = null
+@param Listing<VersionList.VersionEntry> list = null
+@param String refusal = ""
+!{KeyEntry key = shown.entry();}
+!{String path = shown.link();}
+!{boolean hasPublicPart = shown.details().publicKey() != null || !shown.details().certificates().isEmpty();}
+@template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + shown.details().token() + ".", actions = @`
+  <a class="button quiet" href="${shown.list()}">All keys</a>
   @if(loggedIn)
     @template.ui.menu(label = "Change state", about = "of " + KeyFormat.label(key), content = @`
-      @template.key-state(frame = frame, details = details, path = path, selection = selection)
+      @template.key-state(frame = frame, shown = shown)
     `)
-  @endif
-  @if(loggedIn && List.of("key-pair", "private-key", "secret-key").contains(key.path("kind").asText()))
-    <a class="button quiet" href="${path}/versions">Versions and rotation</a>
-  @endif
-  @if(loggedIn)
-    @template.key-export(frame = frame, details = details, path = path, selection = selection)
+    @template.key-export(frame = frame, shown = shown)
   @endif
   @if(loggedIn && frame.may(AdminOperation.OBJECT_DESTROY))
-    @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = path + "/destroy", loss = details.path("loss").asText(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + selection, fields = Map.of("with", KeyFormat.otherObjects(details)))
+    @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = shown.forms() + "/destroy", loss = shown.details().loss(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + shown.selection(), fields = Map.of("with", KeyFormat.otherObjects(shown.details())))
   @endif
 `, content = @`
 @template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = Stream.of(
   List.of(path, "Overview"),
   hasPublicPart ? List.of(path + "?view=certificates", "Public key and certificates") : List.<String>of(),
-  key.has("keyType") ? List.of(path + "?view=limits", "Usage limits") : List.<String>of(),
-  hasSecret ? List.of(path + "?view=attestation", "Attestation and transfer") : List.<String>of(),
+  loggedIn && shown.hasSecret() ? List.of(path + "?view=versions", "Versions and rotation") : List.<String>of(),
+  key.keyType() != null ? List.of(path + "?view=limits", "Usage limits") : List.<String>of(),
+  shown.hasSecret() ? List.of(path + "?view=attestation", "Attestation and transfer") : List.<String>of(),
   List.of(path + "?view=attributes", "Attributes")).flatMap(List::stream).toList())
 @if(view.equals("certificates"))
-  @template.key-certificates(frame = frame, details = details, loggedIn = loggedIn, path = path, selection = selection)
+  @template.key-certificates(frame = frame, shown = shown, loggedIn = loggedIn)
+@elseif(!view.isEmpty() && !refusal.isEmpty())
+  @template.ui.empty(title = view.equals("limits") ? "Usage limits are not available" : "Versions are not available", text = refusal)
+@elseif(view.equals("versions") && versions != null)
+  @template.key-versions(frame = frame, shown = shown, versions = versions, list = list)
 @elseif(view.equals("limits"))
-  @template.key-limits(frame = frame, view = limits, loggedIn = loggedIn, path = path, selection = selection)
-@elseif(view.equals("attestation") && hasSecret)
-  @template.key-attestation(frame = frame, details = details, loggedIn = loggedIn, path = path, selection = selection)
+  @template.key-limits(frame = frame, shown = shown, view = limits, loggedIn = loggedIn)
+@elseif(view.equals("attestation") && shown.hasSecret())
+  @template.key-attestation(frame = frame, shown = shown, loggedIn = loggedIn)
 @elseif(view.equals("attributes"))
-  @template.key-attributes(details = details)
+  @template.key-attributes(shown = shown)
 @else
-  @template.key-overview(frame = frame, details = details)
+  @template.key-overview(frame = frame, shown = shown, limits = limits, versions = versions)
 @endif
 `)

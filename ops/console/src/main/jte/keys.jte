@@ -1,20 +1,22 @@
-@import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.ops.console.page.Format
-@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.api.key.KeyEntry
+@import io.craton.hsm.ops.api.key.KeyList
 @import io.craton.hsm.ops.console.key.KeyColumn
 @import io.craton.hsm.ops.console.key.KeyFormat
+@import io.craton.hsm.ops.console.page.CommandLines
+@import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
 @param Frame frame
 @param String slot
 @param boolean loggedIn
-@param JsonNode found
-@param Listing<JsonNode> list
+@param KeyList found
+@param Listing<KeyEntry> list
+@param boolean byHandle
 @param boolean filtered
 @param List<KeyColumn> columns
-@template.layout(frame = frame, lead = "Token " + found.path("token").asText() + " in slot " + slot + (loggedIn ? "." : ", public objects only."), actions = @`
+@template.layout(frame = frame, lead = "Token " + found.token() + " in slot " + slot + (loggedIn ? "." : ", public objects only."), actions = @`
   @if(loggedIn)
-    @template.key-dialogs(frame = frame, slot = slot)
+    @template.key-dialogs(frame = frame, slot = slot, token = CommandLines.token(found.token(), slot))
   @endif
   <a class="button quiet" href="/slots/${slot}/transfer">Transfer</a>
   @template.ui.action(frame = frame, label = "Close token", action = "/keys/close")
@@ -37,7 +39,7 @@
     <button type="submit" class="quiet">Apply</button>
   `)
 `)
-@if(found.path("truncated").asBoolean())
+@if(found.truncated())
   <p class="muted">This token has too many objects, so the list covers only the oldest. Search by label or ID to find others.</p>
 @endif
 @if(list.rows().isEmpty())
@@ -52,11 +54,12 @@
       @endfor
     </tr></thead>
     <tbody>
-    @for(JsonNode key : list.rows())
+    @for(KeyEntry key : list.rows())
+      !{boolean isUnique = !byHandle && list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
       <tr>
-        <th scope="row"><a href="${list.path()}/${key.path("key").asText()}">${KeyFormat.label(key)}</a><span class="sub">${KeyFormat.kind(key)}</span></th>
+        <th scope="row"><a href="${list.path()}/${KeyFormat.address(key, isUnique)}">${KeyFormat.label(key)}</a><span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span></th>
         @for(KeyColumn column : columns)
-          <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || KeyFormat.tone(key).equals("good")) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
+          <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || KeyFormat.tone(KeyFormat.shownState(key)).equals("good")) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
         @endfor
       </tr>
     @endfor

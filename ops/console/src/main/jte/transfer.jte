@@ -1,19 +1,19 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.api.key.Transfers
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.List
 @param Frame frame
 @param String slot
 @param boolean loggedIn
-@param JsonNode found
+@param Transfers.TransportKeyList found
 !{int shown = 6;}
 @template.layout(frame = frame, lead = "The target generates a transport key, the security officer of the source trusts it, and the source wraps keys for it.", actions = @`
   <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
   @if(loggedIn && frame.may(AdminOperation.TRANSFER_PREPARE))
-    @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare", style = found.path("own").isEmpty() ? "primary" : "quiet", cli = "craton-admin transfer prepare --slot " + slot, content = @`
+    @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare", style = found.own().isEmpty() ? "primary" : "quiet", cli = "craton-admin transfer prepare --slot " + slot, content = @`
       @template.ui.field(label = "Label", name = "label", value = "transport", required = true)
     `)
-    @if(!found.path("own").isEmpty())
+    @if(!found.own().isEmpty())
       @template.ui.dialog(frame = frame, label = "Import transfer file", submit = "Import", action = "/slots/" + slot + "/transfer/import", style = "primary", cli = "craton-admin transfer import --slot " + slot + " FILE", content = @`
         @template.ui.field(label = "Transfer file", name = "transfer", type = "pem", required = true, placeholder = "-----BEGIN CRATON KEY TRANSFER-----")
         @template.ui.field(label = "CA of the source (optional)", name = "authority", type = "pem", hint = "The CA of its attestation key. Without it, the sender is not verified.")
@@ -24,26 +24,27 @@
 `, content = @`
 <div class="columns">
   @for(String kind : List.of("own", "trusted"))
+    !{List<Transfers.TransportKey> keys = kind.equals("own") ? found.own() : found.trusted();}
     <section aria-labelledby="${kind}">
       <h2 id="${kind}">${kind.equals("own") ? "Own transport keys" : "Trusted transport keys"}</h2>
-      @if(found.path(kind).isEmpty())
+      @if(keys.isEmpty())
         <p class="muted">${kind.equals("trusted") ? "No trusted transport key. A security officer adds one on the page of the token." : loggedIn ? "No transport key." : "Open the token with its user PIN to see its transport keys."}</p>
       @endif
-      @for(JsonNode key : found.path(kind).valueStream().limit(shown).toList())
-        !{String label = key.path("label").asText();}
-        !{String fingerprint = key.path("fingerprint").asText();}
-        <details open="${found.path(kind).size() == 1}">
+      @for(Transfers.TransportKey key : keys.stream().limit(shown).toList())
+        !{String label = key.label();}
+        !{String fingerprint = key.fingerprint();}
+        <details open="${keys.size() == 1}">
           <summary>${label.isEmpty() ? "(no label)" : label}</summary>
           <dl class="facts">
             @template.ui.fact(name = "Fingerprint", value = fingerprint.replaceAll("(.{8})(?=.)", "$1 "))
-            @template.ui.fact(name = "Key", content = @`<a href="/slots/${slot}/keys/${key.path("key").asText()}">Handle ${key.path("key").asText()}</a>`)
+            @template.ui.fact(name = "Key", content = @`<a href="/slots/${slot}/keys/${key.key()}">${label.isEmpty() ? "Show the key" : label}</a>`)
           </dl>
           @if(kind.equals("own"))
-            @template.ui.text(value = key.path("publicKey").asText(), what = "the public key of " + label, file = "transport.pem")
+            @template.ui.text(value = key.publicKey(), what = "the public key of " + label, file = "transport.pem")
           @endif
         </details>
       @endfor
-      @if(found.path(kind).size() > shown)
+      @if(keys.size() > shown)
         <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif
     </section>

@@ -15,7 +15,7 @@
     @else
       <ol class="ranking">
         @for(JsonNode key : usage.path("keys"))
-          !{String name = key.path("label").asText("").isEmpty() ? "Key " + key.path("key").asText() : key.path("label").asText();}
+          !{String name = key.path("label").asText("").isEmpty() ? "Key with handle " + key.path("key").asText() : key.path("label").asText();}
           <li>
             <span>
               @if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.path("slot").asInt()}/keys/${key.path("key").asText()}">${name}</a>@else${name}@endif

@@ -5,4 +5,4 @@
 @param String at
 @param String style = "minute"
 @param String none = "never"
-@if(at.isEmpty() || at.equals("null"))<span class="muted">${none}</span>@else<time datetime="${at}" title="${frame.times().full(at)}">${switch (style) { case "ago" -> Format.ago(at); case "second" -> frame.times().second(at); case "date" -> frame.times().date(at); default -> frame.times().minute(at); }}</time>@endif
+@if(at == null || at.isEmpty() || at.equals("null"))<span class="muted">${none}</span>@else<time datetime="${at}" title="${frame.times().full(at)}">${switch (style) { case "ago" -> Format.ago(at); case "second" -> frame.times().second(at); case "date" -> frame.times().date(at); default -> frame.times().minute(at); }}</time>@endif

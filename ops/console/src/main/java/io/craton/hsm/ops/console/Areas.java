@@ -5,7 +5,6 @@ import io.craton.hsm.ops.console.key.InventoryPages;
 import io.craton.hsm.ops.console.key.KeyForms;
 import io.craton.hsm.ops.console.key.KeyPages;
 import io.craton.hsm.ops.console.key.KeyUsagePages;
-import io.craton.hsm.ops.console.key.RotationPages;
 import io.craton.hsm.ops.console.key.TransferPages;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
@@ -24,9 +23,7 @@ public final class Areas {
 
         // Keys and who uses them
         new ApplicationPages(api, writer).addTo(routes);
-        KeyPages keys = new KeyPages(api, writer);
-        keys.addTo(routes);
-        new RotationPages(api, writer, keys).addTo(routes);
+        new KeyPages(api, writer).addTo(routes);
         new InventoryPages(api, writer).addTo(routes);
         new KeyForms(api, writer).addTo(routes);
         new TransferPages(api, writer).addTo(routes);

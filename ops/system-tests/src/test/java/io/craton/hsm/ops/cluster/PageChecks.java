@@ -84,7 +84,7 @@ final class PageChecks {
 
     /** Replaces the numbers and names of things, and the values of filters. */
     private static String kind(String link) {
-        return link.replaceAll("/(\\d+|[0-9a-f]{16,})(?=$|[/?])", "/#")
+        return link.replaceAll("/(\\d+|[0-9a-f]{16,}|name(-hex)?:[^/?]+)(?=$|[/?])", "/#")
                 .replaceAll("^/applications/[^/?]+", "/applications/#")
                 .replaceAll("^/\\?hours=.*", "/")
                 .replaceAll("(?<=[?&])(?!view=|show=)([^=]+)=[^&]*", "$1");

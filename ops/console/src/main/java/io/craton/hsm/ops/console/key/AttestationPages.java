@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.console.key;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Statements;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -25,8 +28,7 @@ public final class AttestationPages implements Area {
     private static final Change CSR = Change.of(PATH + "/csr", AdminOperation.ATTESTATION_KEY_CSR, PATH, "")
             .with("subject");
     private static final Change SELF_SIGN = Change.of(
-                    KEY + "/self-sign", AdminOperation.KEY_SELF_SIGN, KEY + "?view=certificates", "Certificate issued.")
-            .with(List.of("subject", "names", "days", "authority"), List.of("days", "authority"));
+                    KEY + "/self-sign", KeyApi.SELF_SIGN, KEY + "?view=certificates", "Certificate issued.");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -44,15 +46,15 @@ public final class AttestationPages implements Area {
                 (request, _) -> new TextResult(
                                 "Certificate request of the attestation key",
                                 "Send this request to your CA. The certificate must have the requested extensions.",
-                                "csr",
+                                answer -> answer.path("csr").asText(),
                                 "attestation.csr")
                         .show(api, writer, request, CSR, Map.of(), "craton-admin attest csr"));
         routes.change(
                 Change.of(PATH + "/certify", AdminOperation.ATTESTATION_KEY_CERTIFY, PATH, "Attestation key certified.")
                         .with(List.of("chain", "selfSigned"), List.of("selfSigned")));
         KeyForms.inToken(routes, SELF_SIGN, (request, path) -> SELF_SIGN.make(api, request, path));
-        statement(routes, "attest", AdminOperation.KEY_ATTEST, "Key attestation");
-        statement(routes, "usage-statement", AdminOperation.KEY_USAGE_STATEMENT, "Usage statement");
+        statement(routes, "attest", KeyApi.ATTEST, "Key attestation");
+        statement(routes, "usage-statement", KeyApi.USAGE_STATEMENT, "Usage statement");
     }
 
     private Page page(SignedInRequest request, PageRequest parameters) {
@@ -63,12 +65,12 @@ public final class AttestationPages implements Area {
                 status -> writer.page("attestation.jte", frame, Map.of("status", status)));
     }
 
-    private void statement(Routes routes, String command, AdminOperation operation, String title) {
-        Change change = Change.of(KEY + "/" + command, operation, KEY_VIEW, "").with("nonce");
-        TextResult result = new TextResult(
+    private void statement(Routes routes, String command, Endpoint<?, Statements.Signed> endpoint, String title) {
+        Change change = Change.of(KEY + "/" + command, endpoint, KEY_VIEW, "");
+        TextResult result = TextResult.of(
                 title,
                 "Give this file to the verifier, who checks it with \"craton-admin attest verify\". It is not stored.",
-                "statement",
+                endpoint, Statements.Signed::statement,
                 "statement.pem");
         KeyForms.inToken(routes, change, (request, path) -> {
             String nonce = request.form().text("nonce");
@@ -78,7 +80,7 @@ public final class AttestationPages implements Area {
                     request,
                     change,
                     path,
-                    CommandLines.key(command, path.getOrDefault("slot", ""), path.getOrDefault("key", ""))
+                    KeyReader.of(api, request, path).command("key " + command, path)
                             + (nonce.isEmpty() ? "" : " --nonce=" + CommandLines.quoted(nonce)));
         });
     }

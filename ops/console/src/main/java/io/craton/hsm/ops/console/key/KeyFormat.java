@@ -1,8 +1,13 @@
 package io.craton.hsm.ops.console.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.ops.api.key.CertificateEntry;
+import io.craton.hsm.ops.api.key.KeyDetails;
+import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.KeyLimitView;
+import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.console.page.Chart;
 import io.craton.hsm.ops.console.page.Format;
 import io.craton.hsm.ops.route.ChangeSummary;
@@ -15,9 +20,10 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the API's facts about keys into words for the templates. */
 public final class KeyFormat {
@@ -45,23 +51,36 @@ public final class KeyFormat {
 
     private KeyFormat() {}
 
-    public static String label(JsonNode key) {
-        String label = key.path("label").asText();
-        return label.isEmpty() ? "Object " + key.path("key").asText() : Printable.of(Printable.shortened(label));
+    public static String label(KeyEntry key) {
+        return key.label().isEmpty()
+                ? "Unnamed " + Format.words(key.kind()) + " (handle " + key.key() + ")"
+                : Printable.of(Printable.shortened(key.label()));
+    }
+
+    /** Whether a label survives a URL unchanged. U+FFFD replaces bytes that are not UTF-8. */
+    static boolean isAddress(String label) {
+        return label.length() <= Printable.MAX_CHARS && label.matches("[^\\p{C}\\x{FFFD}]+");
+    }
+
+    /** The last segment of the URL of a key. */
+    public static String address(KeyEntry key, boolean isUnique) {
+        return isUnique && isAddress(key.label()) ? address(KeySelector.name(key.label())) : key.key();
+    }
+
+    static String address(KeySelector key) {
+        return segment(key.text()).replace("%3A", ":");
     }
 
     /** For example "Key pair with 2 certificates". */
-    public static String kind(JsonNode key) {
-        String kind = key.path("kind").asText();
-        int certificates =
-                kind.equals("certificate") ? 0 : key.path("certificates").asInt();
-        return capitalised(Format.words(kind))
+    public static String kind(KeyEntry key) {
+        int certificates = key.kind().equals("certificate") ? 0 : key.certificates();
+        return capitalised(Format.words(key.kind()))
                 + (certificates == 0 ? "" : " with " + ChangeSummary.count(certificates, "certificate"));
     }
 
     /** For example "Sign and verify signatures". */
-    public static String usages(JsonNode key) {
-        List<String> words = texts(key.path("usages"), "").stream()
+    public static String usages(KeyEntry key) {
+        List<String> words = key.usages().stream()
                 .map(usage -> USAGES.getOrDefault(usage, usage))
                 .toList();
         return capitalised(
@@ -70,104 +89,137 @@ public final class KeyFormat {
                         : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast());
     }
 
-    public static boolean maySign(JsonNode details) {
-        JsonNode main = details.path("objects").path(0);
-        return main.path("objectClass").asText().equals("private-key")
-                && texts(main.path("uses"), "").contains("sign");
+    /** The state of a key. An active key shows another reason why it cannot be used, if there is one. */
+    public static String shownState(KeyEntry key) {
+        return key.state().equals("active") ? Objects.requireNonNullElse(key.unusable(), "active") : key.state();
     }
 
-    public static String state(JsonNode key) {
+    /** The same, with the exact counts of its limits. */
+    public static String shownState(KeyEntry key, @Nullable KeyLimitView limits) {
         String state = shownState(key);
+        if (limits == null || !state.equals("active")) {
+            return state;
+        }
+        KeyLimitView.OneTimeKeys leaves = limits.oneTimeKeys();
+        if (limits.limits().stream().anyMatch(KeyLimitView.LimitEntry::blocked)
+                || (leaves != null && leaves.blocked())) {
+            return "blocked";
+        }
+        // A limit of zero forbids an operation on purpose.
+        boolean isUsedUp = limits.limits().stream().anyMatch(it -> it.max() > 0 && it.used() >= it.max());
+        return isUsedUp || (leaves != null && leaves.left().equals("0")) ? "exhausted" : state;
+    }
+
+    public static String state(String state) {
         return state.equals("pre-active") ? "Pre-active" : capitalised(Format.words(state));
     }
 
-    /** An active key shows another reason why it cannot be used, if there is one. */
-    private static String shownState(JsonNode key) {
-        String state = key.path("state").asText();
-        return state.equals("active") ? key.path("unusable").asText(state) : state;
-    }
-
-    public static String tone(JsonNode key) {
-        return switch (shownState(key)) {
+    public static String tone(String state) {
+        return switch (state) {
             case "active", "" -> "good";
-            case "compromised", "not-approved" -> "bad";
+            case "compromised", "not-approved", "exhausted", "blocked" -> "bad";
             default -> "warn";
         };
     }
 
     /** What a state means for applications; empty if it needs no explanation. */
-    public static String consequence(JsonNode key) {
-        return switch (shownState(key)) {
+    public static String consequence(String state) {
+        return switch (state) {
             case "pre-active" -> "It cannot be used before its start date.";
             case "suspended" -> "It can only verify, decrypt and unwrap until it is activated.";
             case "deactivated", "compromised" -> "It can only verify, decrypt and unwrap.";
             case "no-usage" -> "All its usages are switched off.";
             case "not-approved" -> "Created outside approved mode, so this node refuses to use it.";
+            case "exhausted" -> "A usage limit is used up, so that operation is refused.";
+            case "blocked" -> "It was restored, so its limited operations are refused.";
             default -> "";
         };
     }
 
+    /** For example "sign: 3 of 10 in total". */
+    public static String limits(KeyLimitView view) {
+        return Stream.concat(
+                        view.limits().stream()
+                                .map(it -> it.operation() + ": " + Format.count(it.used()) + " of "
+                                        + Format.count(it.max())
+                                        + (it.period().equals(KeyLimitView.DAILY) ? " today" : " in total")),
+                        Stream.ofNullable(view.oneTimeKeys())
+                                .map(it -> "one-time keys: " + count(it.used()) + " of " + count(it.max())))
+                .collect(Collectors.joining("; "));
+    }
+
+    public static String count(String number) {
+        return Format.count(Long.parseLong(number));
+    }
+
+    /** For example "Private key, public key, certificate". */
+    public static String parts(KeyDetails details) {
+        return capitalised(details.objects().stream().map(KeyFormat::part).collect(Collectors.joining(", ")));
+    }
+
+    public static String part(ObjectView object) {
+        return Format.words(Objects.requireNonNullElse(object.objectClass(), "object"));
+    }
+
     /** Whether an operator can give the key this state. */
-    public static boolean mayBecome(JsonNode details, KeyState next) {
-        String state = details.at("/key/state").asText();
-        return details.has("stateRecord")
+    public static boolean mayBecome(KeyDetails details, KeyState next) {
+        String state = details.key().state();
+        return details.stateRecord() != null
                 && Stream.of(KeyState.values()).anyMatch(from -> from.word().equals(state) && from.mayBecome(next));
     }
 
-    public static String validity(JsonNode key) {
-        String from = key.has("validFrom") ? "from " + key.path("validFrom").asText() + " " : "";
-        String until = key.has("validUntil") ? "until " + key.path("validUntil").asText() : "";
+    public static String validity(KeyEntry key) {
+        String from = key.validFrom() == null ? "" : "from " + key.validFrom() + " ";
+        String until = key.validUntil() == null ? "" : "until " + key.validUntil();
         return from.isEmpty() && until.isEmpty() ? "No dates set" : capitalised((from + until).strip()) + " (UTC)";
     }
 
-    public static String sentences(JsonNode sentences) {
-        return String.join(" ", texts(sentences, ""));
-    }
-
-    public static boolean hasExpired(JsonNode certificate) {
-        return Instant.parse(certificate.path("notAfter").asText()).isBefore(Instant.now());
+    public static boolean hasExpired(CertificateEntry certificate) {
+        return Instant.parse(certificate.notAfter()).isBefore(Instant.now());
     }
 
     /** The handles of the objects besides the main one, separated by commas. */
-    public static String otherObjects(JsonNode details) {
-        return texts(details.path("objects"), "/object").stream().skip(1).collect(Collectors.joining(","));
+    public static String otherObjects(KeyDetails details) {
+        return details.objects().stream().skip(1).map(ObjectView::object).collect(Collectors.joining(","));
     }
 
     /** The text that confirms a destruction: the label, if it is easy to type. */
-    public static String confirmation(JsonNode key) {
-        String label = key.path("label").asText();
+    public static String confirmation(KeyEntry key) {
+        String label = key.label();
         return label.length() <= MAX_TYPED_CHARS && label.matches("[!-~]+( [!-~]+)*") ? label : "destroy";
     }
 
     /** Starts at noon in UTC, so that the days keep their dates in the operator's time zone. */
-    public static Chart chart(JsonNode days) {
-        Instant start = LocalDate.parse(days.path(0).path("date").asText())
-                .atTime(LocalTime.NOON)
-                .toInstant(ZoneOffset.UTC);
+    public static Chart chart(List<KeyDetails.UsesOfDay> days) {
+        Instant start =
+                LocalDate.parse(days.getFirst().date()).atTime(LocalTime.NOON).toInstant(ZoneOffset.UTC);
         return Chart.counts(
                 "Uses per day (UTC)",
                 start,
                 Duration.ofDays(1),
-                texts(days, "/uses").stream().map(Long::valueOf).toList());
+                days.stream().map(KeyDetails.UsesOfDay::uses).toList());
+    }
+
+    public static List<ObjectView.Attribute> attributes(ObjectView object) {
+        return Objects.requireNonNullElse(object.attributes(), List.of());
+    }
+
+    /** The API returns the label attribute in hexadecimal, so the object's text label is shown instead. */
+    public static String value(ObjectView object, ObjectView.Attribute attribute) {
+        return attribute.type().equals("label") ? Objects.requireNonNullElse(object.label(), "") : attribute.value();
     }
 
     /** The attributes of an object that have this value. */
-    public static String flags(JsonNode object, String value) {
-        return StreamSupport.stream(object.path("attributes").spliterator(), false)
-                .filter(attribute -> attribute.path("value").asText().equals(value))
-                .map(attribute -> Format.words(attribute.path("type").asText()))
+    public static String flags(ObjectView object, String value) {
+        return attributes(object).stream()
+                .filter(attribute -> attribute.value().equals(value))
+                .map(attribute -> Format.words(attribute.type()))
                 .collect(Collectors.joining(", "));
     }
 
     /** Encodes a name as one segment of a path. */
     public static String segment(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    private static List<String> texts(JsonNode values, String pointer) {
-        return StreamSupport.stream(values.spliterator(), false)
-                .map(value -> value.at(pointer).asText())
-                .toList();
     }
 
     private static String capitalised(String text) {

@@ -2,6 +2,8 @@ package io.craton.hsm.ops.console.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.key.Certificates;
+import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -33,26 +35,14 @@ public final class KeyForms implements Area {
                     "/slots/{slot}/open", AdminOperation.TOKEN_SESSION_OPEN, KEYS, "Token opened.")
             .with("pin");
     private static final Change GENERATE = Change.of(
-                    "/slots/{slot}/generate", AdminOperation.KEY_GENERATE, KEYS, "Key generated.")
-            .with(
-                    List.of("type", "label", "id", "bits", "curve", "usage", "parameters", "extractable"),
-                    List.of("bits", "extractable"));
-    private static final Change IMPORT = Change.of("/slots/{slot}/import", AdminOperation.KEY_IMPORT, KEYS, "")
-            .with(
-                    List.of("pem", "file", "password", "alias", "label", "id", "usage", "exportable"),
-                    List.of("exportable"));
-    private static final Change EXPORT = Change.of(KEY + "/export", AdminOperation.KEY_EXPORT, KEY, "")
-            .with(List.of("format", "password", "certificatesOnly"), List.of("certificatesOnly"));
+                    "/slots/{slot}/generate", KeyApi.GENERATE, KEYS, "Key generated.");
+    private static final Change IMPORT = Change.of("/slots/{slot}/import", KeyApi.IMPORT, KEYS, "");
+    private static final Change EXPORT = Change.of(KEY + "/export", KeyApi.EXPORT, KEY, "");
     private static final Change ADD_CERTIFICATE = Change.of(
-                    KEY + "/certificates", AdminOperation.KEY_IMPORT, KEY + "?view=certificates", "")
-            .with("pem", "key");
-    private static final Change CSR = Change.of(KEY + "/csr", AdminOperation.KEY_CSR, KEY + "?view=certificates", "")
-            .with("subject", "names");
+                    KEY + "/certificates", KeyApi.IMPORT, KEY + "?view=certificates", "");
+    private static final Change CSR = Change.of(KEY + "/csr", KeyApi.CSR, KEY + "?view=certificates", "");
     private static final Change SET_LIMIT = Change.of(
-                    KEY + "/limits", AdminOperation.KEY_LIMIT_SET, KEY + "?view=limits", "Limit set.")
-            .with(
-                    List.of("operation", "total", "perDay", "used", "usedToday"),
-                    List.of("total", "perDay", "used", "usedToday"));
+                    KEY + "/limits", KeyApi.SET_LIMIT, KEY + "?view=limits", "Limit set.");
     private static final Change REMOVE_LIMIT =
             Change.of(KEY + "/limits/remove", AdminOperation.KEY_LIMIT_REMOVE, KEY + "?view=limits", "Limit removed.");
     private static final Change DESTROY =
@@ -63,15 +53,18 @@ public final class KeyForms implements Area {
             KEY + "?view=certificates",
             "Certificate destroyed.");
 
-    private static final List<Change> STATES = List.of(
-            Change.of(KEY + "/suspend", AdminOperation.KEY_SUSPEND, KEY, "Key suspended.")
-                    .with("reason"),
-            Change.of(KEY + "/activate", AdminOperation.KEY_ACTIVATE, KEY, "Key activated.")
-                    .with("reason"),
-            Change.of(KEY + "/deactivate", AdminOperation.KEY_DEACTIVATE, KEY, "Key deactivated.")
-                    .with("reason"),
-            Change.of(KEY + "/compromise", AdminOperation.KEY_COMPROMISE, KEY, "Key marked as compromised.")
-                    .with("reason"));
+    private static final String VERSIONS = KEY + "?view=versions";
+
+    /** The forms that need nothing but their request. */
+    private static final List<Change> CHANGES = List.of(
+            Change.of(KEY + "/rotate", KeyApi.ROTATE, VERSIONS, ""),
+            Change.of(KEY + "/complete-rotation", KeyApi.COMPLETE_ROTATION, VERSIONS, ""),
+            Change.of(KEY + "/schedule", KeyApi.SCHEDULE_ROTATION, VERSIONS, ""),
+            Change.of(KEY + "/unschedule", KeyApi.UNSCHEDULE_ROTATION, VERSIONS, ""),
+            Change.of(KEY + "/suspend", KeyApi.SUSPEND, KEY, "Key suspended."),
+            Change.of(KEY + "/activate", KeyApi.ACTIVATE, KEY, "Key activated."),
+            Change.of(KEY + "/deactivate", KeyApi.DEACTIVATE, KEY, "Key deactivated."),
+            Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, "Key marked as compromised."));
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -85,17 +78,13 @@ public final class KeyForms implements Area {
     public void addTo(Routes routes) {
         routes.form(OPEN.path(), this::open);
         routes.form("/keys/close", this::close);
-        inToken(routes, GENERATE, (request, path) -> create(GENERATE, request, path, made -> made.path("key")));
-        inToken(
-                routes,
-                IMPORT,
-                (request, path) -> create(
-                        IMPORT, request, path, made -> made.path("objects").path(0)));
+        inToken(routes, GENERATE, (request, path) -> create(GENERATE, request, path, made -> Change.read(KeyApi.GENERATE, made).key()));
+        inToken(routes, IMPORT, (request, path) -> create(IMPORT, request, path, made -> Change.read(KeyApi.IMPORT, made).objects().stream().findFirst().orElse("")));
         inToken(routes, ADD_CERTIFICATE, (request, path) -> ADD_CERTIFICATE.make(api, request, path));
         inToken(routes, REMOVE_CERTIFICATE, (request, path) -> REMOVE_CERTIFICATE.make(api, request, path));
         inToken(routes, CSR, this::csr);
         inToken(routes, EXPORT, this::export);
-        STATES.forEach(change -> inToken(routes, change, (request, path) -> change.make(api, request, path)));
+        CHANGES.forEach(change -> inToken(routes, change, (request, path) -> change.make(api, request, path)));
         inToken(routes, SET_LIMIT, (request, path) -> SET_LIMIT.make(api, request, path));
         inToken(routes, REMOVE_LIMIT, this::removeLimit);
         inToken(routes, DESTROY, this::destroy);
@@ -134,34 +123,32 @@ public final class KeyForms implements Area {
     }
 
     private FormResult create(
-            Change change, SignedInRequest request, Map<String, String> path, Function<JsonNode, JsonNode> key) {
+            Change change, SignedInRequest request, Map<String, String> path, Function<JsonNode, String> key) {
         Reply reply = change.ask(api, request, path);
         return atKey(
                 change.result(reply, path),
-                reply.answer().map(key).map(JsonNode::asText).orElse(""));
+                reply.answer().map(key).orElse(""));
     }
 
     /** Goes to the page of a key instead of the list. */
     private static FormResult atKey(FormResult result, String key) {
-        return result instanceof FormResult.Done(Frame.Notice notice, String list) && key.matches("\\d{1,20}")
-                ? new FormResult.Done(notice, list + "/" + key)
+        return result instanceof FormResult.Done(Frame.Notice notice, String list)
+                ? new FormResult.Done(notice, KeyPages.selector(key).map(it -> list + "/" + KeyFormat.address(it)).orElse(list))
                 : result;
     }
 
     private FormResult csr(SignedInRequest request, Map<String, String> path) {
 
-        String slot = path.getOrDefault("slot", "");
-        String key = path.getOrDefault("key", "");
-        String command = CommandLines.key("csr", slot, key) + " --subject "
+        String command = KeyReader.of(api, request, path).command("key csr", path) + " --subject "
                 + CommandLines.quoted(request.form().text("subject"))
                 + Stream.of(request.form().text("names").split("[,\\s]+", -1))
                         .filter(name -> !name.isEmpty())
                         .map(name -> " --san " + CommandLines.quoted(name))
                         .collect(Collectors.joining());
-        return new TextResult(
+        return TextResult.of(
                         "Certificate signing request",
                         "Send this request to your certificate authority, then add the certificate to the key. The request is not stored.",
-                        "csr",
+                        KeyApi.CSR, Certificates.Csr::csr,
                         "request.csr")
                 .show(api, writer, request, CSR, path, command);
     }
@@ -187,11 +174,11 @@ public final class KeyForms implements Area {
                     String format = request.form().text("format");
                     String name = "key-" + key + "."
                             + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
-                    String command = CommandLines.key("export", slot, key) + " --format " + format + " --file " + name;
+                    String command = KeyReader.of(api, request, path).command("key export", path) + " --format " + format + " --file " + name;
                     return new FormResult.Shown(writer.page(
                             "key-exported.jte",
                             writer.frame(request, Frame.Section.OBJECTS, "Export", command),
-                            Map.of("exported", exported, "name", name, "back", "/slots/" + slot + "/keys/" + key)));
+                            Map.of("exported", Change.read(KeyApi.EXPORT, exported), "name", name, "back", "/slots/" + slot + "/keys/" + key)));
                 })
                 .orElseGet(() -> EXPORT.result(reply, path));
     }

@@ -1,11 +1,16 @@
 package io.craton.hsm.ops.console.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.KeyList;
+import io.craton.hsm.ops.api.key.KeySearch;
+import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Frame;
@@ -18,31 +23,32 @@ import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.Cursor;
+import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** The pages for a token's keys, read through the token session that the operator opened. Thread-safe. */
 public final class KeyPages implements Area {
-    /** The filters of the list, with their options on the command line. */
-    private static final Map<String, String> FILTERS = new TreeMap<>(Map.of(
-            "search",
-            "--search",
-            "kind",
-            "--kind",
-            "keyType",
-            "--type",
-            "usage",
-            "--usage",
-            "state",
-            "--state",
-            "unusedDays",
-            "--unused-days",
-            "sort",
-            "--sort"));
+    /** The query parameters of the list that are passed on to the API. */
+    private static final List<String> FILTERS = Stream.of(KeySearch.class.getRecordComponents())
+            .map(RecordComponent::getName)
+            .filter(name -> !name.equals("cursor") && !name.equals("limit"))
+            .toList();
+
+    /** The query parameter of a list that links to handles, because a name has proved to be ambiguous. */
+    private static final String BY_HANDLE = "by-handle";
+
+    /** The commands for the views of a key, where they differ from {@code key show}. */
+    private static final Map<String, String> COMMANDS = Map.of("limits", "limit show", "versions", "versions");
+
+    private static final Reply.Refused NOT_FOUND =
+            new Reply.Refused(404, "Key not found", "The token has no such key. It may have been destroyed.", "");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -120,40 +126,42 @@ public final class KeyPages implements Area {
                 Integer.toString(Listing.PAGE_SIZE),
                 "cursor",
                 Cursor.of(Integer.toString((page - 1) * Listing.PAGE_SIZE))));
-        StringBuilder command =
-                new StringBuilder(CommandLines.keys("list", token.slot()) + (token.loggedIn() ? "" : " --public"));
-        FILTERS.forEach((name, option) -> parameters.queryParam(name).ifPresent(value -> {
+        StringBuilder options = new StringBuilder(token.loggedIn() ? "" : " --public");
+        FILTERS.forEach(name -> parameters.queryParam(name).ifPresent(value -> {
             query.put(name, value);
-            command.append(' ').append(option).append('=').append(CommandLines.quoted(value));
+            options.append(' ').append(option(name)).append('=').append(CommandLines.quoted(value));
         }));
-        Reply reply = api.get(
-                request.caller(),
-                AdminOperation.KEY_LIST,
-                Map.of(AdminOperation.TOKEN_SESSION, token.tokenSession()),
-                query);
+        Reply reply = new KeyReader(api, request.caller(), token.tokenSession()).get(KeyApi.LIST, "", query);
         if (isNotFound(reply)) {
             return ended(request, Map.of("slot", token.slot()));
         }
-        Frame frame = writer.frame(request, Frame.Section.OBJECTS, "Keys", command.toString());
-        return writer.answered(
-                reply,
-                frame,
-                found -> writer.page(
-                        "keys.jte",
-                        frame,
-                        Map.of(
-                                "slot", token.slot(),
-                                "loggedIn", token.loggedIn(),
-                                "found", found,
-                                "list", listing(token, parameters, found, page),
-                                "filtered",
-                                        FILTERS.keySet().stream()
-                                                .anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
-                                "columns", KeyColumn.chosen(parameters.query()))));
+        Frame frame =
+                writer.frame(request, Frame.Section.OBJECTS, "Keys", CommandLines.keys("list", token.slot()) + options);
+        return writer.answered(reply, frame, answer -> {
+            KeyList found = Change.read(KeyApi.LIST, answer);
+            return writer.page(
+                    "keys.jte",
+                    frame.titled("Keys", "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options),
+                    Map.of(
+                            "slot", token.slot(),
+                            "loggedIn", token.loggedIn(),
+                            "found", found,
+                            "list", listing(token, parameters, found, page),
+                            "byHandle", found.truncated() || parameters.queryParam(BY_HANDLE).isPresent(),
+                            "filtered", FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
+                            "columns", KeyColumn.chosen(parameters.query())));
+        });
     }
 
-    private static Listing<JsonNode> listing(
-            ConsoleSession.OpenToken token, PageRequest parameters, JsonNode found, int page) {
+    /** The option of {@code key list} for a filter. */
+    private static String option(String filter) {
+        return filter.equals("keyType")
+                ? "--type"
+                : "--" + filter.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+    }
+
+    private static Listing<KeyEntry> listing(
+            ConsoleSession.OpenToken token, PageRequest parameters, KeyList found, int page) {
         Map<String, String> kept = new HashMap<>(parameters.query());
         kept.remove("page");
         kept.values().removeIf(String::isEmpty);
@@ -161,19 +169,45 @@ public final class KeyPages implements Area {
                 "/slots/" + token.slot() + "/keys",
                 kept,
                 parameters.queryParam("sort").orElse("label"),
-                StreamSupport.stream(found.path("keys").spliterator(), false).toList(),
+                found.keys(),
                 page,
                 Listing.PAGE_SIZE,
-                found.path("total").asInt());
+                found.total());
     }
 
+    /** Shows the key that a selector in the URL names. A name that several keys have leads to their list. */
     private Page key(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
+        KeyReader keys = new KeyReader(api, request.caller(), token.tokenSession());
         String key = parameters.pathParam("key");
-        Reply reply = api.get(
-                request.caller(),
-                AdminOperation.KEY_SHOW,
-                Map.of(AdminOperation.TOKEN_SESSION, token.tokenSession(), "key", key),
-                Map.of());
+        if (!(selector(key).orElse(null) instanceof KeySelector.Named(String name))) {
+            return key(request, parameters, token, keys.get(KeyApi.SHOW, key, Map.of()));
+        }
+        Reply search = keys.search(name);
+        if (!(search instanceof Reply.Answered(var answer))) {
+            return key(request, parameters, token, search);
+        }
+        KeyList found = Change.read(KeyApi.LIST, answer);
+        if (KeyReader.isUnique(found, name)) {
+            String handle = KeyReader.labelled(found, name).getFirst().key();
+            return key(request, parameters, token, keys.get(KeyApi.SHOW, handle, Map.of()));
+        }
+        if (KeyReader.labelled(found, name).isEmpty() && found.next() == null && !found.truncated()) {
+            return key(request, parameters, token, NOT_FOUND);
+        }
+        request.session().setNotice(new Frame.Notice(false, "This name is ambiguous", "Choose one of these keys."));
+        return list(request, new PageRequest(parameters.path(), Map.of("search", name, BY_HANDLE, "true"), false), token);
+    }
+
+    static Optional<KeySelector> selector(String text) {
+        try {
+            return Optional.of(text).filter(it -> !it.isEmpty()).map(KeySelector::parse);
+        } catch (Refusal e) {
+            return Optional.empty();
+        }
+    }
+
+    private Page key(
+            SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token, Reply reply) {
         if (isNotFound(reply) && !token.loggedIn()) {
             request.session()
                     .setNotice(new Frame.Notice(
@@ -183,52 +217,47 @@ public final class KeyPages implements Area {
         if (isNotFound(reply) && hasEnded(request, token)) {
             return ended(request, parameters.path());
         }
-        Frame frame = writer.frame(
-                request,
-                Frame.Section.OBJECTS,
-                "Key",
-                CommandLines.key(showsLimits(parameters) ? "limit show" : "show", token.slot(), key));
+        Frame frame = writer.frame(request, Frame.Section.OBJECTS, "Key", CommandLines.keys("list", token.slot()));
         if (isNotFound(reply)) {
-            return writer.refused(
-                    frame,
-                    new Reply.Refused(
-                            404, "Key not found", "The token has no such key. It may have been destroyed.", ""));
+            return writer.refused(frame, NOT_FOUND);
         }
-        return writer.answered(
-                reply,
-                frame,
-                details -> writer.page(
-                        "key.jte",
-                        frame.titled(KeyFormat.label(details.path("key")), frame.commandLine()),
-                        Map.of(
-                                "details",
-                                details,
-                                "limits",
-                                limits(request, parameters, token),
-                                "loggedIn",
-                                token.loggedIn(),
-                                "view",
-                                parameters.queryParam("view").orElse(""))));
+        KeyReader keys = new KeyReader(api, request.caller(), token.tokenSession());
+        return writer.answered(reply, frame, answer -> {
+            ShownKey key = keys.shown(Change.read(KeyApi.SHOW, answer));
+            String view = parameters.queryParam("view").orElse("");
+            Map<String, Object> values =
+                    new HashMap<>(Map.of("shown", key, "loggedIn", token.loggedIn(), "view", view));
+            if (view.equals("limits") || (view.isEmpty() && key.hasLimits())) {
+                putLimits(values, keys, key);
+            }
+            if (key.hasSecret() && (view.isEmpty() || view.equals("versions"))) {
+                putVersions(values, keys, key, parameters);
+            }
+            String command = "craton-admin key " + COMMANDS.getOrDefault(view, "show") + key.selection();
+            return writer.page("key.jte", frame.titled(KeyFormat.label(key.entry()), command), values);
+        });
     }
 
-    /** The usage limits, or an object with the {@code refusal}. Only their own view reads them, because that recalls blocks. */
-    private JsonNode limits(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
-        if (!showsLimits(parameters)) {
-            return MissingNode.getInstance();
+    /** Reading the limits recalls blocks from the nodes, so only the views that show them do it. */
+    private static void putLimits(Map<String, Object> values, KeyReader keys, ShownKey key) {
+        switch (keys.get(KeyApi.SHOW_LIMITS, key.entry().key(), Map.of())) {
+            case Reply.Answered it -> values.put("limits", Change.read(KeyApi.SHOW_LIMITS, it.value()));
+            case Reply.Refused it -> values.put("refusal", it.detail());
         }
-        Reply reply = api.get(
-                request.caller(),
-                AdminOperation.KEY_LIMIT_SHOW,
-                Map.of(AdminOperation.TOKEN_SESSION, token.tokenSession(), "key", parameters.pathParam("key")),
-                Map.of());
-        return reply.answer()
-                .orElseGet(() -> JsonNodeFactory.instance
-                        .objectNode()
-                        .put("refusal", reply instanceof Reply.Refused it ? it.detail() : ""));
     }
 
-    private static boolean showsLimits(PageRequest parameters) {
-        return parameters.queryParam("view").equals(Optional.of("limits"));
+    private static void putVersions(Map<String, Object> values, KeyReader keys, ShownKey key, PageRequest parameters) {
+        switch (keys.get(KeyApi.VERSIONS, key.entry().key(), Map.of())) {
+            case Reply.Answered it -> {
+                VersionList found = Change.read(KeyApi.VERSIONS, it.value());
+                values.put("versions", found);
+                values.put(
+                        "list",
+                        Listing.of(
+                                key.link(), parameters, found.versions().reversed(), Map.of(), "", Listing.PAGE_SIZE / 2));
+            }
+            case Reply.Refused it -> values.put("refusal", it.detail());
+        }
     }
 
     private boolean hasEnded(SignedInRequest request, ConsoleSession.OpenToken token) {

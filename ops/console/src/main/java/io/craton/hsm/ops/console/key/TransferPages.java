@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.console.key;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Transfers;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -13,27 +15,22 @@ import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The transport keys of the open token, and the forms that transfer keys. Thread-safe. */
 public final class TransferPages implements Area {
     private static final String PATH = "/slots/{slot}/transfer";
 
     private static final Change PREPARE = Change.of(
-                    PATH + "/prepare", AdminOperation.TRANSFER_PREPARE, PATH, "Transport key generated.")
-            .with("label");
+                    PATH + "/prepare", KeyApi.PREPARE_TRANSFER, PATH, "Transport key generated.");
     private static final Change IMPORT = Change.of(
-                    PATH + "/import", AdminOperation.TRANSFER_IMPORT, "/slots/{slot}/keys", "")
-            .with(List.of("transfer", "authority", "extractable"), List.of("extractable"));
+                    PATH + "/import", KeyApi.IMPORT_TRANSFER, "/slots/{slot}/keys", "");
     private static final Change EXPORT = Change.of(
-                    "/slots/{slot}/keys/{key}/transfer", AdminOperation.TRANSFER_EXPORT, AttestationPages.KEY_VIEW, "")
-            .with("to");
-    private static final TextResult FILE = new TextResult(
+                    "/slots/{slot}/keys/{key}/transfer", KeyApi.EXPORT_TRANSFER, AttestationPages.KEY_VIEW, "");
+    private static final TextResult FILE = TextResult.of(
             "Transfer file",
             "Only the token with the transport key can import this file. It is not stored.",
-            "transfer",
+            KeyApi.EXPORT_TRANSFER, Transfers.Exported::transfer,
             "key.transfer");
 
     private final RouteCaller api;
@@ -60,18 +57,9 @@ public final class TransferPages implements Area {
                         request,
                         EXPORT,
                         path,
-                        CommandLines.of(
-                                "transfer export",
-                                new TreeMap<>(Map.of(
-                                        "slot",
-                                        path.getOrDefault("slot", ""),
-                                        "handle",
-                                        path.getOrDefault("key", ""),
-                                        "to",
-                                        request.form().text("to"))))));
+                        KeyReader.of(api, request, path).command("transfer export", path) + " --to=" + CommandLines.quoted(request.form().text("to"))));
         routes.change(Change.of(
-                        "/slots/{slot}/trust", AdminOperation.TRANSFER_TRUST, "/slots/{slot}", "Transport key trusted.")
-                .with("label", "publicKey", "fingerprint", "soPin"));
+                        "/slots/{slot}/trust", KeyApi.TRUST_TRANSPORT_KEY, "/slots/{slot}", "Transport key trusted."));
     }
 
     private Page page(SignedInRequest request, ConsoleSession.OpenToken token) {
@@ -94,6 +82,6 @@ public final class TransferPages implements Area {
                 found -> writer.page(
                         "transfer.jte",
                         frame,
-                        Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", found)));
+                        Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", Change.read(KeyApi.LIST_TRANSPORT_KEYS, found))));
     }
 }

@@ -1,17 +1,21 @@
 package io.craton.hsm.ops.console.page;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.console.page.ConsoleSession.OpenToken;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.io.UncheckedIOException;
+import java.lang.reflect.RecordComponent;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -25,10 +29,28 @@ import java.util.function.Function;
  */
 public record Change(String path, AdminOperation operation, String next, String done, Function<Form, byte[]> body) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Set<Class<?>> PLAIN = Set.of(Boolean.class, Integer.class, Long.class);
 
     /** A change without a body. */
     public static Change of(String path, AdminOperation operation, String next, String done) {
         return new Change(path, operation, next, done, form -> form.json(List.of(), List.of()));
+    }
+
+    /** Sends the form fields that have the names of the components of the endpoint's request. They may be secret. */
+    public static Change of(String path, Endpoint<?, ?> endpoint, String next, String done) {
+        List<RecordComponent> fields = List.of(endpoint.request().getRecordComponents());
+        return of(path, endpoint.operation(), next, done)
+                .with(
+                        fields.stream().map(RecordComponent::getName).toList(),
+                        fields.stream()
+                                .filter(field -> PLAIN.contains(field.getType()))
+                                .map(RecordComponent::getName)
+                                .toList());
+    }
+
+    /** Reads a response of the API as its record. */
+    public static <R extends Record> R read(Endpoint<?, R> endpoint, JsonNode response) {
+        return JSON.convertValue(response, endpoint.response());
     }
 
     /** Sends these form fields as strings. They may be secret. */

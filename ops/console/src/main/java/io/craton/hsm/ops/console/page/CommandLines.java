@@ -27,8 +27,19 @@ public final class CommandLines {
         return "craton-admin key " + command + " --slot " + number(slot);
     }
 
-    public static String key(String command, String slot, String handle) {
-        return keys(command, slot) + " --handle " + number(handle);
+    /** The option that selects a token: by its label, unless that cannot be an argument. Starts with a space. */
+    public static String token(String label, String slot) {
+        return isArgument(label) ? " --token " + quoted(label) : " --slot " + number(slot);
+    }
+
+    /** The argument that selects a key: its name, unless that is empty or cannot be an argument. Starts with a space. */
+    public static String key(String name, String handle) {
+        return isArgument(name) ? " " + quoted(name) : " --handle " + number(handle);
+    }
+
+    /** The command line reads a leading minus as an option, and a leading at sign as a file. */
+    private static boolean isArgument(String name) {
+        return name.matches("[^-@\\p{C}]\\P{C}*");
     }
 
     public static String sessions(String slot) {

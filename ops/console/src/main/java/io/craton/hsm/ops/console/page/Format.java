@@ -115,17 +115,6 @@ public final class Format {
         return identifier.length() <= 12 ? identifier : identifier.substring(0, 12) + "…";
     }
 
-    /**
-     * An attribute's value for display. The API returns the label attribute in hexadecimal, so the object's text label
-     * is used instead.
-     */
-    public static String attribute(JsonNode object, JsonNode attribute) {
-        String value = attribute.path("type").asText().equals("label")
-                ? object.path("label").asText()
-                : attribute.path("value").asText();
-        return value.isEmpty() ? "–" : value;
-    }
-
     /** The list entry with this name, or a missing node. */
     public static JsonNode named(JsonNode list, String name) {
         return entry(list, "name", name);

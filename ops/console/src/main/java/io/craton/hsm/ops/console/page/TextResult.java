@@ -1,16 +1,24 @@
 package io.craton.hsm.ops.console.page;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * A page with a text that a form has produced and the cluster does not store, such as a certificate request.
  *
- * @param field the field of the API's response that has the text
+ * @param text takes the text from the API's response
  * @param file the name of its download
  */
-public record TextResult(String title, String lead, String field, String file) {
+public record TextResult(String title, String lead, Function<JsonNode, String> text, String file) {
+    public static <R extends Record> TextResult of(
+            String title, String lead, Endpoint<?, R> endpoint, Function<R, String> text, String file) {
+        return new TextResult(title, lead, answer -> text.apply(Change.read(endpoint, answer)), file);
+    }
+
 
     /** Makes the change, and shows its text with a link back to the change's next page. */
     public FormResult show(
@@ -30,7 +38,7 @@ public record TextResult(String title, String lead, String field, String file) {
                                 "lead",
                                 lead,
                                 "text",
-                                answer.path(field).asText(),
+                                text.apply(answer),
                                 "file",
                                 file,
                                 "back",

@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.ops.console.page.Assets;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
@@ -90,7 +98,7 @@ class KeyPagesTest {
     @Test
     void destroysTheListedObjectsOnlyInTheTokenOfTheForm() {
         String key = keys.generate("ec", "tls");
-        String form = "with=" + KeyFormat.otherObjects(keys.show(key));
+        String form = "with=" + KeyFormat.otherObjects(Change.read(KeyApi.SHOW, keys.show(key)));
         open();
 
         assertThat(post("/slots/{slot}/keys/{key}/destroy", "1", key, form)).isInstanceOf(FormResult.Rejected.class);
@@ -117,6 +125,74 @@ class KeyPagesTest {
         assertThat(page("/slots/{slot}/keys/{key}", key, view))
                 .contains("sign, per day")
                 .doesNotContain("Reached");
+    }
+
+    @Test
+    void addressesAKeyByTokenAndNameButItsFormsByHandle() {
+        String key = keys.generate("ec", "web shop");
+        open();
+
+        assertThat(page("/keys", "", Map.of())).contains("/slots/0/keys/name:web%20shop\"", "key list --token demo");
+        for (String address : new String[] {"name:web shop", key}) {
+            assertThat(page("/slots/{slot}/keys/{key}", address, Map.of()))
+                    .contains(
+                            "key show --token demo &#39;web shop&#39;",
+                            "/keys/name:web%20shop?view=versions",
+                            "/keys/" + key + "/destroy",
+                            "Private key, public key",
+                            "1 (current)")
+                    .doesNotContain("--handle");
+        }
+        assertThat(page("/slots/{slot}/keys/{key}", "name:web", Map.of())).contains("Key not found");
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of("view", "attestation")))
+                .contains("Create attestation");
+    }
+
+    @Test
+    void listsTheKeysOfAnAmbiguousNameAndAddressesThemByHandle() {
+        String first = keys.generate("aes", "twin");
+        String second = keys.generate("aes", "other");
+        Attributes label = Attributes.builder()
+                .put(AttributeType.LABEL, Octets.wrap("twin".getBytes(StandardCharsets.UTF_8)))
+                .build();
+        assertThat(keys.ask(session -> new HsmRequest.SetAttributes(
+                                session, new ObjectHandle(Long.parseLong(second)), Template.of(label)))
+                        .isDone())
+                .isTrue();
+        open();
+
+        assertThat(page("/slots/{slot}/keys/{key}", "name:twin", Map.of()))
+                .contains("This name is ambiguous", "/keys/" + first + "\"", "/keys/" + second + "\"");
+        assertThat(page("/slots/{slot}/keys/{key}", second, Map.of()))
+                .contains("--token demo --handle " + second)
+                .doesNotContain("name:twin");
+    }
+
+    @Test
+    void rotatesAKeyAndShowsItsVersions() {
+        String key = keys.generate("ec", "tls");
+        open();
+
+        assertThat(post("/slots/{slot}/keys/{key}/rotate", "0", key, "overlap=1d"))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of())).contains("2 (current)", "2 versions");
+        assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of("view", "versions")))
+                .contains("tls.v1", "Rotate now", "key rotate --token demo tls");
+    }
+
+    @Test
+    void doesNotShowAKeyAsActiveWhenItsLimitIsUsedUp() {
+        String key = keys.generate("ec", "tls");
+        open();
+        assertThat(post("/slots/{slot}/keys/{key}/limits", "0", key, "operation=sign&total=2"))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains(">Active<", "sign: 0 of 2 in total");
+
+        keys.sign("web", key, Mechanism.ECDSA, 2);
+
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains("pill bad\">Exhausted<")
+                .doesNotContain(">Active<");
     }
 
     private void open() {
