@@ -3,6 +3,7 @@ package io.craton.hsm.core.limit;
 import io.craton.hsm.core.id.ObjectHandle;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -11,20 +12,23 @@ import java.util.function.Predicate;
  * @param blocked by a restore
  * @param nearlyUsedUp keys that have used 90 % of a total limit or of their one-time keys
  */
-public record LimitWarnings(List<ObjectHandle> blocked, List<ObjectHandle> nearlyUsedUp) {
+public record LimitWarnings(List<KeyName> blocked, List<KeyName> nearlyUsedUp) {
     public static final LimitWarnings NONE = new LimitWarnings(List.of(), List.of());
 
     public static final int MAX_KEYS = 5;
 
-    public static LimitWarnings of(LimitLedger ledger) {
-        return new LimitWarnings(keys(ledger, LimitStatus::isBlocked), keys(ledger, LimitWarnings::isNearlyUsedUp));
+    public static LimitWarnings of(LimitLedger ledger, Function<ObjectHandle, KeyName> names) {
+        return new LimitWarnings(
+                keys(ledger, names, LimitStatus::isBlocked), keys(ledger, names, LimitWarnings::isNearlyUsedUp));
     }
 
-    private static List<ObjectHandle> keys(LimitLedger ledger, Predicate<LimitStatus> test) {
+    private static List<KeyName> keys(
+            LimitLedger ledger, Function<ObjectHandle, KeyName> names, Predicate<LimitStatus> test) {
         return ledger.keys().entrySet().stream()
                 .filter(key -> test.test(key.getValue().status(0)))
                 .map(Map.Entry::getKey)
                 .limit(MAX_KEYS)
+                .map(names)
                 .toList();
     }
 

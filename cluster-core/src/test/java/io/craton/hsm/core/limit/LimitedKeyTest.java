@@ -144,8 +144,10 @@ class LimitedKeyTest {
                 key("sign=100,wrap=0").after(new LimitChange.SetLimits(SIGN, SAME, SAME, Optional.of(89L), SAME), DAY));
         LimitedKey at90 = done(at89.after(new LimitChange.SetLimits(SIGN, SAME, SAME, Optional.of(90L), SAME), DAY));
 
-        assertThat(LimitWarnings.of(LimitLedger.EMPTY.with(KEY, at89))).isEqualTo(LimitWarnings.NONE);
-        assertThat(LimitWarnings.of(LimitLedger.EMPTY.with(KEY, at90).inEpoch(1)))
-                .isEqualTo(new LimitWarnings(List.of(KEY), List.of(KEY)));
+        KeyName name = new KeyName(KEY, "web", true);
+        assertThat(LimitWarnings.of(LimitLedger.EMPTY.with(KEY, at89), _ -> name))
+                .isEqualTo(LimitWarnings.NONE);
+        assertThat(LimitWarnings.of(LimitLedger.EMPTY.with(KEY, at90).inEpoch(1), _ -> name))
+                .isEqualTo(new LimitWarnings(List.of(name), List.of(name)));
     }
 }

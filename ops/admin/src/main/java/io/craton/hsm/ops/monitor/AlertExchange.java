@@ -111,7 +111,10 @@ final class AlertExchange {
     private static Optional<AlertEvent> replace(
             SharedAlerts state, String reporter, List<Alert> active, boolean withDetails) {
         List<Alert> before = state.reportedBy(reporter);
-        List<Alert> after = active.stream().limit(SharedAlerts.MAX_REPORTED).toList();
+        List<Alert> after = active.stream()
+                .limit(SharedAlerts.MAX_REPORTED)
+                .map(Alert::withoutPrivateDetail)
+                .toList();
         boolean isSame = withDetails ? before.equals(after) : keys(before).equals(keys(after));
         return isSame
                 ? Optional.empty()

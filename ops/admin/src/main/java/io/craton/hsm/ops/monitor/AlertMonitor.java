@@ -183,7 +183,9 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(pins.findings());
         found.addAll(rotations.findings());
         space.flatMap(disk::check).ifPresent(found::add);
-        node.memory().flatMap(memory -> MemoryCheck.of(self, memory)).ifPresent(found::add);
+        node.memory()
+                .flatMap(memory -> MemoryCheck.of(self, memory, pins::token))
+                .ifPresent(found::add);
         found.addAll(replicaFindings());
         found.addAll(storage.ofFiles(now));
         found.addAll(expiry.check(now));

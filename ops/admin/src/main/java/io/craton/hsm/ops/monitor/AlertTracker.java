@@ -102,7 +102,8 @@ final class AlertTracker {
                         it.finding().kind(),
                         it.finding().subject(),
                         it.finding().detail(),
-                        it.since()))
+                        it.since(),
+                        it.finding().privateDetail()))
                 .sorted(Alert.ORDER)
                 .toList();
     }

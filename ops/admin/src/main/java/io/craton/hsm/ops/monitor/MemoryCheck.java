@@ -3,6 +3,7 @@ package io.craton.hsm.ops.monitor;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.memory.NodeMemory.Budget;
 import io.craton.hsm.actors.memory.NodeMemory.Report;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.alerts.AlertKind;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -11,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Checks this node's heap and memory budgets. */
@@ -28,29 +30,30 @@ final class MemoryCheck {
 
     private MemoryCheck() {}
 
-    static Optional<Finding> of(String node, NodeMemory memory) {
-        return of(node, memory.reports(), oldBytes(), memory.heapBytes());
+    static Optional<Finding> of(String node, NodeMemory memory, Function<SlotId, String> tokens) {
+        return of(node, memory.reports(), oldBytes(), memory.heapBytes(), tokens);
     }
 
     /** @param oldBytes the objects that have survived collections */
-    static Optional<Finding> of(String node, List<Report> reports, long oldBytes, long heapBytes) {
+    static Optional<Finding> of(
+            String node, List<Report> reports, long oldBytes, long heapBytes, Function<SlotId, String> tokens) {
         Stream<String> heap = Stream.of("The heap is over " + HEAP_PERCENT + " % full.")
                 .filter(_ -> oldBytes > heapBytes / 100 * HEAP_PERCENT);
         Stream<String> budgets = reports.stream()
                 .filter(report -> WATCHED.contains(report.budget()))
                 .filter(report -> report.use().usedBytes() > report.use().limitBytes() / 100 * BUDGET_PERCENT)
-                .map(MemoryCheck::describe);
+                .map(report -> describe(report, tokens));
         return Stream.concat(heap, budgets)
                 .map(detail -> Finding.local(AlertKind.MEMORY_LOW, node, detail))
                 .reduce(Finding::and);
     }
 
-    private static String describe(Report report) {
+    private static String describe(Report report, Function<SlotId, String> tokens) {
         return "The budget " + report.name() + " has " + (report.use().usedBytes() >> MEGABYTE_BITS) + " of "
                 + (report.use().limitBytes() >> MEGABYTE_BITS) + " MiB in use"
                 + report.use()
                         .largestToken()
-                        .map(slot -> ", most in slot " + slot.value())
+                        .map(slot -> ", most in " + tokens.apply(slot))
                         .orElse("") + ".";
     }
 

@@ -7,8 +7,8 @@ import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.ops.alerts.AlertKind;
 import java.time.Duration;
@@ -36,6 +36,8 @@ final class PinCheck {
 
     /** A token whose leader is unreachable keeps its findings. */
     private final Map<SlotId, List<Finding>> found = new TreeMap<>();
+
+    private final Map<SlotId, String> labels = new ConcurrentHashMap<>();
 
     private long readNanos;
     private long readAtChange;
@@ -78,12 +80,21 @@ final class PinCheck {
         Map<SlotId, List<Finding>> read = new ConcurrentHashMap<>();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             for (SlotId slot : used.found()) {
-                var _ = executor.submit(() -> tokens.apply(slot).ifPresent(token -> read.put(slot, check(token))));
+                var _ = executor.submit(() -> tokens.apply(slot).ifPresent(token -> {
+                    read.put(slot, check(token));
+                    labels.put(slot, token.description().view().label());
+                }));
             }
         }
         found.putAll(read);
         found.keySet().retainAll(used.all());
+        labels.keySet().retainAll(used.all());
         isComplete = read.size() == used.all().size();
+    }
+
+    /** Names the token in a slot, as it was last read. */
+    String token(SlotId slot) {
+        return Finding.token(labels.getOrDefault(slot, ""), slot);
     }
 
     boolean isComplete() {
@@ -96,43 +107,40 @@ final class PinCheck {
 
     private static List<Finding> check(TokenDetails token) {
         TokenView view = token.description().view();
-        String slot = "slot " + view.slot().value();
-        String subject = view.label().isBlank() ? slot : view.label().strip();
+        String name = Finding.token(view.label(), view.slot());
+        String subject = view.label().isBlank() ? name : view.label().strip();
         List<String> locked = token.applicationPins().stream()
                 .filter(pin -> !pin.isRevoked() && pin.triesLeft() == 0)
                 .map(TokenDetails.ApplicationPinStatus::application)
                 .toList();
         Stream<Finding> pins = Stream.of(
-                        lockedFor(view.userPin(), token.userPin()).map(who -> "user PIN in " + slot + who),
-                        lockedFor(view.soPin(), token.soPin()).map(who -> "SO PIN in " + slot + who),
+                        lockedFor(view.userPin(), token.userPin()).map(who -> "user PIN of " + name + who),
+                        lockedFor(view.soPin(), token.soPin()).map(who -> "SO PIN of " + name + who),
                         locked.stream()
                                 .findFirst()
-                                .map(name -> "PIN of the application " + name + " in " + slot + " is locked"
+                                .map(who -> "PIN of the application " + who + " in " + name + " is locked"
                                         + (locked.size() > 1
                                                 ? ", and so are those of " + (locked.size() - 1) + " more"
                                                 : "")))
                 .flatMap(Optional::stream)
                 .map(text -> Finding.shared(AlertKind.PIN_LOCKED, subject, "The " + text + "."));
-        return Stream.concat(
-                        pins,
-                        limitDetail(token.limits(), slot)
-                                .map(text -> Finding.shared(AlertKind.KEY_USAGE_LIMIT, subject, text))
-                                .stream())
-                .toList();
+        LimitWarnings limits = token.limits();
+        Stream<Finding> keys = Stream.of(limits)
+                .filter(it -> !it.equals(LimitWarnings.NONE))
+                .map(it -> Finding.ofKeys(
+                        AlertKind.KEY_USAGE_LIMIT,
+                        subject,
+                        names -> (keys("Blocked by a restore in " + name, it.blocked(), names)
+                                        + keys("At 90 % of a limit or more in " + name, it.nearlyUsedUp(), names))
+                                .strip()));
+        return Stream.concat(pins, keys).toList();
     }
 
-    private static Optional<String> limitDetail(LimitWarnings warnings, String slot) {
-        String text = keys("Blocked by a restore in " + slot, warnings.blocked())
-                + keys("At 90 % of a limit or more in " + slot, warnings.nearlyUsedUp());
-        return text.isEmpty() ? Optional.empty() : Optional.of(text.strip());
-    }
-
-    private static String keys(String what, List<ObjectHandle> keys) {
-        String handles =
-                keys.stream().map(key -> Long.toUnsignedString(key.value())).collect(Collectors.joining(", "));
+    private static String keys(String what, List<KeyName> keys, Function<KeyName, String> names) {
+        String listed = keys.stream().map(names).collect(Collectors.joining(", "));
         return keys.isEmpty()
                 ? ""
-                : what + ": handle " + handles + (keys.size() == LimitWarnings.MAX_KEYS ? " and perhaps more. " : ". ");
+                : what + ": " + listed + (keys.size() == LimitWarnings.MAX_KEYS ? " and perhaps more. " : ". ");
     }
 
     private static Optional<String> lockedFor(PinStanding standing, PinStatus status) {

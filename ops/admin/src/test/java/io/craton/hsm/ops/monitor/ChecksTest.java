@@ -10,8 +10,11 @@ import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
+import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.AlertKind;
@@ -191,6 +194,40 @@ class ChecksTest {
     }
 
     @Test
+    void namesKeysAtTheirLimitsButLogsAndStoresNoPrivateLabel() {
+        TokenDetails clear = token(PinStanding.CLEAR);
+        LimitWarnings limits = new LimitWarnings(
+                List.of(new KeyName(new ObjectHandle(4), "", true)),
+                List.of(
+                        new KeyName(new ObjectHandle(5), "merger", true),
+                        new KeyName(new ObjectHandle(6), "web", false)));
+        PinCheck check = new PinCheck(
+                () -> Optional.of(new TokenSlots(List.of(new SlotId(0)), List.of())),
+                _ -> Optional.of(new TokenDetails(
+                        clear.description(), 3, clear.userPin(), clear.soPin(), limits, false, List.of())),
+                0);
+        check.refresh(1, 0);
+        AlertTracker tracker = new AlertTracker(Duration.ZERO, 0);
+        tracker.update(check.findings(), Map.of(), Instant.EPOCH, 0);
+        Alert alert = tracker.shared().getFirst();
+
+        assertThat(alert.privateDetail())
+                .isEqualTo("Blocked by a restore in token \"payments\" (slot 0): a private key (handle 4)."
+                        + " At 90 % of a limit or more in token \"payments\" (slot 0):"
+                        + " key \"merger\" (handle 5), key \"web\" (handle 6).");
+        assertThat(alert.describe()).contains("\"web\"", "(handle 5)").doesNotContain("merger");
+        AlertExchange exchange = new AlertExchange("n1", 0);
+        AlertExchange.Report report = new AlertExchange.Report(List.of(), Optional.of(List.of(alert)), List.of("n1"));
+        SharedAlerts stored = SharedAlerts.NONE;
+        for (AlertEvent event : exchange.events(stored, report, true, Instant.ofEpochSecond(1))) {
+            stored = stored.after(event);
+        }
+        assertThat(stored.toString()).contains("web").doesNotContain("merger");
+        assertThat(exchange.events(stored, report, true, Instant.ofEpochSecond(1)))
+                .isEmpty();
+    }
+
+    @Test
     void asksTokensOnlyAfterAChangeAndKeepsALockWhileTheyAreUnreachable() {
         Map<SlotId, TokenDetails> tokens = new ConcurrentHashMap<>(Map.of(new SlotId(0), token(PinStanding.LOCKED)));
         AtomicInteger asked = new AtomicInteger();
@@ -212,7 +249,9 @@ class ChecksTest {
         assertThat(check.isComplete()).isFalse();
         assertThat(check.findings())
                 .containsExactly(Finding.shared(
-                        AlertKind.PIN_LOCKED, "payments", "The SO PIN in slot 0 is locked for everyone."));
+                        AlertKind.PIN_LOCKED,
+                        "payments",
+                        "The SO PIN of token \"payments\" (slot 0) is locked for everyone."));
 
         tokens.put(new SlotId(0), token(PinStanding.CLEAR));
         check.refresh(2, 105 * SECOND);

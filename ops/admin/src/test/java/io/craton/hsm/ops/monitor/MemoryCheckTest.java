@@ -19,7 +19,11 @@ class MemoryCheckTest {
         MemoryBudget.Use use =
                 new MemoryBudget.Use(usedMegabytes << 20, HUNDRED_MEGABYTES, 0, Optional.of(new SlotId(3)));
         return MemoryCheck.of(
-                "n2", List.of(new Report(budget, OptionalInt.of(1), use)), oldMegabytes << 20, HUNDRED_MEGABYTES);
+                "n2",
+                List.of(new Report(budget, OptionalInt.of(1), use)),
+                oldMegabytes << 20,
+                HUNDRED_MEGABYTES,
+                slot -> Finding.token("payments", slot));
     }
 
     @Test
@@ -29,7 +33,7 @@ class MemoryCheckTest {
                 .contains(Finding.local(
                         AlertKind.MEMORY_LOW,
                         "n2",
-                        "The budget token-objects-g1 has 61 of 100 MiB in use, most in slot 3."));
+                        "The budget token-objects-g1 has 61 of 100 MiB in use, most in token \"payments\" (slot 3)."));
     }
 
     @Test

@@ -73,9 +73,7 @@ final class LimitHandler {
     /** Call when the actor has recovered its state, before any other change. */
     void begin(TokenState state) {
         if (!decisions.fence(state).equals(Decision.unchanged())) {
-            LOG.warn(
-                    "slot {} was restored or recovered: its keys with usage limits are blocked",
-                    state.slot().value());
+            LOG.warn("{} was restored or recovered: its keys with usage limits are blocked", state.name());
             writer.enqueue(decisions::fence, (_, _) -> {});
         }
     }

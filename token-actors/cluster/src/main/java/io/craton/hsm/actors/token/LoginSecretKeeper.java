@@ -76,8 +76,8 @@ final class LoginSecretKeeper {
     private void evictLoggedIn(TokenState state) {
         context.getLog()
                 .warn(
-                        "slot {} has logins whose secret no node has, as after a restore; their applications must log in again",
-                        state.slot().value());
+                        "{} has logins whose secret no node has, as after a restore; their applications must log in again",
+                        state.name());
         state.applications().forEach((id, application) -> {
             if (application.login().isPresent()) {
                 writer.accept(new TokenCommand.EvictApplication(id, new RequestId(id, 1)));

@@ -10,12 +10,14 @@ import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenDetails.ApplicationPinStatus;
 import io.craton.hsm.actors.view.TokenDetails.OwnerStatus;
 import io.craton.hsm.actors.view.TokenDetails.PinStatus;
+import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -130,7 +132,7 @@ final class TokenAdministration {
                 keys,
                 status(state, Role.USER),
                 status(state, Role.SECURITY_OFFICER),
-                LimitWarnings.of(state.lifecycles().limits()),
+                LimitWarnings.of(state.lifecycles().limits(), key -> name(state, key)),
                 state.unattended().isPresent(),
                 state.unattended().stream()
                         .flatMap(it -> it.pins().entrySet().stream())
@@ -145,6 +147,16 @@ final class TokenAdministration {
                 own.pin().isEmpty(),
                 own.pin().map(pin -> pin.triesOf(owner)).orElse(0),
                 own.pin().map(pin -> pin.triesLeftTo(owner)).orElse(0));
+    }
+
+    private KeyName name(TokenState state, ObjectHandle key) {
+        Optional<StoredObject> object = state.object(key);
+        return new KeyName(
+                key,
+                object.flatMap(it -> vault.peek(it, state))
+                        .map(attributes -> ObjectName.of(attributes).label())
+                        .orElse(""),
+                object.map(StoredObject::isPrivate).orElse(true));
     }
 
     private PinStatus status(TokenState state, Role role) {

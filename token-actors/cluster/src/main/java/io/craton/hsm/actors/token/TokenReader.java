@@ -161,9 +161,7 @@ final class TokenReader {
             case Decision.Accepted<TokenEvent>(List<TokenEvent> events, var _)
             when events.getFirst() instanceof TokenEvent.EncryptionsReserved it -> {
                 if (state.encryptions().isExhausted(it.key(), TokenLimits.MAX_ENCRYPTIONS)) {
-                    LOG.warn(
-                            "slot {}: a key is about to reach its limit of AES-GCM encryptions",
-                            state.slot().value());
+                    LOG.warn("{}: a key is about to reach its limit of AES-GCM encryptions", state.name());
                 }
                 yield new TokenReply.Reserved(it.count());
             }

@@ -49,6 +49,7 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -321,6 +322,7 @@ public final class MessageRegistry {
             new Entry(635, TokenReply.Limits.class),
             new Entry(636, EdgeMessage.RecallUses.class),
             new Entry(637, LimitWarnings.class),
+            new Entry(979, KeyName.class),
             new Entry(650, TokenMessage.StatefulSigning.class),
             new Entry(651, TokenReply.StatefulSigningIs.class),
             new Entry(652, TokenMessage.RepeatKeyState.class));

@@ -35,6 +35,7 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.limit.LimitedKey;
@@ -346,7 +347,7 @@ class TravellingMessagesTest {
                         new TokenDetails.PinStatus(
                                 7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),
                         new TokenDetails.PinStatus(10, List.of()),
-                        new LimitWarnings(List.of(OBJECT), List.of()),
+                        new LimitWarnings(List.of(new KeyName(OBJECT, "web", true)), List.of()),
                         true,
                         List.of(new TokenDetails.ApplicationPinStatus(APPLICATION.owner(), "web", false, 1, 4)))),
                 new TokenReply.Applications(

@@ -30,7 +30,7 @@ public final class AlertResource {
 
     private Alerts list() {
         List<AlertView> alerts =
-                node.alerts().active().stream().map(AlertView::of).toList();
+                node.alerts().active().stream().map(AlertView::withLabels).toList();
         return new Alerts(self, alerts.isEmpty() ? "none" : alerts.getFirst().severity(), alerts);
     }
 }

@@ -23,7 +23,16 @@ public record AlertView(
         String since,
         String action,
         String runbook) {
+    /** Without the labels of private objects, because the status of the cluster also goes into files. */
     static AlertView of(Alert alert) {
+        return of(alert, alert.detail());
+    }
+
+    static AlertView withLabels(Alert alert) {
+        return of(alert, alert.privateDetail());
+    }
+
+    private static AlertView of(Alert alert, String detail) {
         AlertKind kind = alert.kind();
         return new AlertView(
                 kind.id(),
@@ -31,7 +40,7 @@ public record AlertView(
                 kind.title(),
                 kind.subjectType().word(),
                 alert.subject(),
-                alert.detail(),
+                detail,
                 alert.since().truncatedTo(ChronoUnit.SECONDS).toString(),
                 kind.action(),
                 kind.runbook());

@@ -27,8 +27,8 @@ public final class AttestationPages implements Area {
 
     private static final Change CSR = Change.of(PATH + "/csr", AdminOperation.ATTESTATION_KEY_CSR, PATH, "")
             .with("subject");
-    private static final Change SELF_SIGN = Change.of(
-                    KEY + "/self-sign", KeyApi.SELF_SIGN, KEY + "?view=certificates", "Certificate issued.");
+    private static final Change SELF_SIGN =
+            Change.of(KEY + "/self-sign", KeyApi.SELF_SIGN, KEY + "?view=certificates", "Certificate issued.");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -70,7 +70,8 @@ public final class AttestationPages implements Area {
         TextResult result = TextResult.of(
                 title,
                 "Give this file to the verifier, who checks it with \"craton-admin attest verify\". It is not stored.",
-                endpoint, Statements.Signed::statement,
+                endpoint,
+                Statements.Signed::statement,
                 "statement.pem");
         KeyForms.inToken(routes, change, (request, path) -> {
             String nonce = request.form().text("nonce");

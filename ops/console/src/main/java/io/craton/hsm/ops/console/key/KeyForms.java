@@ -34,15 +34,14 @@ public final class KeyForms implements Area {
     private static final Change OPEN = Change.of(
                     "/slots/{slot}/open", AdminOperation.TOKEN_SESSION_OPEN, KEYS, "Token opened.")
             .with("pin");
-    private static final Change GENERATE = Change.of(
-                    "/slots/{slot}/generate", KeyApi.GENERATE, KEYS, "Key generated.");
+    private static final Change GENERATE = Change.of("/slots/{slot}/generate", KeyApi.GENERATE, KEYS, "Key generated.");
     private static final Change IMPORT = Change.of("/slots/{slot}/import", KeyApi.IMPORT, KEYS, "");
     private static final Change EXPORT = Change.of(KEY + "/export", KeyApi.EXPORT, KEY, "");
-    private static final Change ADD_CERTIFICATE = Change.of(
-                    KEY + "/certificates", KeyApi.IMPORT, KEY + "?view=certificates", "");
+    private static final Change ADD_CERTIFICATE =
+            Change.of(KEY + "/certificates", KeyApi.IMPORT, KEY + "?view=certificates", "");
     private static final Change CSR = Change.of(KEY + "/csr", KeyApi.CSR, KEY + "?view=certificates", "");
-    private static final Change SET_LIMIT = Change.of(
-                    KEY + "/limits", KeyApi.SET_LIMIT, KEY + "?view=limits", "Limit set.");
+    private static final Change SET_LIMIT =
+            Change.of(KEY + "/limits", KeyApi.SET_LIMIT, KEY + "?view=limits", "Limit set.");
     private static final Change REMOVE_LIMIT =
             Change.of(KEY + "/limits/remove", AdminOperation.KEY_LIMIT_REMOVE, KEY + "?view=limits", "Limit removed.");
     private static final Change DESTROY =
@@ -78,8 +77,24 @@ public final class KeyForms implements Area {
     public void addTo(Routes routes) {
         routes.form(OPEN.path(), this::open);
         routes.form("/keys/close", this::close);
-        inToken(routes, GENERATE, (request, path) -> create(GENERATE, request, path, made -> Change.read(KeyApi.GENERATE, made).key()));
-        inToken(routes, IMPORT, (request, path) -> create(IMPORT, request, path, made -> Change.read(KeyApi.IMPORT, made).objects().stream().findFirst().orElse("")));
+        inToken(
+                routes,
+                GENERATE,
+                (request, path) -> create(
+                        GENERATE,
+                        request,
+                        path,
+                        made -> Change.read(KeyApi.GENERATE, made).key()));
+        inToken(
+                routes,
+                IMPORT,
+                (request, path) -> create(
+                        IMPORT,
+                        request,
+                        path,
+                        made -> Change.read(KeyApi.IMPORT, made).objects().stream()
+                                .findFirst()
+                                .orElse("")));
         inToken(routes, ADD_CERTIFICATE, (request, path) -> ADD_CERTIFICATE.make(api, request, path));
         inToken(routes, REMOVE_CERTIFICATE, (request, path) -> REMOVE_CERTIFICATE.make(api, request, path));
         inToken(routes, CSR, this::csr);
@@ -125,15 +140,17 @@ public final class KeyForms implements Area {
     private FormResult create(
             Change change, SignedInRequest request, Map<String, String> path, Function<JsonNode, String> key) {
         Reply reply = change.ask(api, request, path);
-        return atKey(
-                change.result(reply, path),
-                reply.answer().map(key).orElse(""));
+        return atKey(change.result(reply, path), reply.answer().map(key).orElse(""));
     }
 
     /** Goes to the page of a key instead of the list. */
     private static FormResult atKey(FormResult result, String key) {
         return result instanceof FormResult.Done(Frame.Notice notice, String list)
-                ? new FormResult.Done(notice, KeyPages.selector(key).map(it -> list + "/" + KeyFormat.address(it)).orElse(list))
+                ? new FormResult.Done(
+                        notice,
+                        KeyPages.selector(key)
+                                .map(it -> list + "/" + KeyFormat.address(it))
+                                .orElse(list))
                 : result;
     }
 
@@ -148,7 +165,8 @@ public final class KeyForms implements Area {
         return TextResult.of(
                         "Certificate signing request",
                         "Send this request to your certificate authority, then add the certificate to the key. The request is not stored.",
-                        KeyApi.CSR, Certificates.Csr::csr,
+                        KeyApi.CSR,
+                        Certificates.Csr::csr,
                         "request.csr")
                 .show(api, writer, request, CSR, path, command);
     }
@@ -174,11 +192,18 @@ public final class KeyForms implements Area {
                     String format = request.form().text("format");
                     String name = "key-" + key + "."
                             + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
-                    String command = KeyReader.of(api, request, path).command("key export", path) + " --format " + format + " --file " + name;
+                    String command = KeyReader.of(api, request, path).command("key export", path) + " --format "
+                            + format + " --file " + name;
                     return new FormResult.Shown(writer.page(
                             "key-exported.jte",
                             writer.frame(request, Frame.Section.OBJECTS, "Export", command),
-                            Map.of("exported", Change.read(KeyApi.EXPORT, exported), "name", name, "back", "/slots/" + slot + "/keys/" + key)));
+                            Map.of(
+                                    "exported",
+                                    Change.read(KeyApi.EXPORT, exported),
+                                    "name",
+                                    name,
+                                    "back",
+                                    "/slots/" + slot + "/keys/" + key)));
                 })
                 .orElseGet(() -> EXPORT.result(reply, path));
     }

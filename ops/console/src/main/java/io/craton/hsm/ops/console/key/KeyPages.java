@@ -141,14 +141,19 @@ public final class KeyPages implements Area {
             KeyList found = Change.read(KeyApi.LIST, answer);
             return writer.page(
                     "keys.jte",
-                    frame.titled("Keys", "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options),
+                    frame.titled(
+                            "Keys",
+                            "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options),
                     Map.of(
                             "slot", token.slot(),
                             "loggedIn", token.loggedIn(),
                             "found", found,
                             "list", listing(token, parameters, found, page),
-                            "byHandle", found.truncated() || parameters.queryParam(BY_HANDLE).isPresent(),
-                            "filtered", FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
+                            "byHandle",
+                                    found.truncated()
+                                            || parameters.queryParam(BY_HANDLE).isPresent(),
+                            "filtered",
+                                    FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
                             "columns", KeyColumn.chosen(parameters.query())));
         });
     }
@@ -195,7 +200,8 @@ public final class KeyPages implements Area {
             return key(request, parameters, token, NOT_FOUND);
         }
         request.session().setNotice(new Frame.Notice(false, "This name is ambiguous", "Choose one of these keys."));
-        return list(request, new PageRequest(parameters.path(), Map.of("search", name, BY_HANDLE, "true"), false), token);
+        return list(
+                request, new PageRequest(parameters.path(), Map.of("search", name, BY_HANDLE, "true"), false), token);
     }
 
     static Optional<KeySelector> selector(String text) {
@@ -206,8 +212,7 @@ public final class KeyPages implements Area {
         }
     }
 
-    private Page key(
-            SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token, Reply reply) {
+    private Page key(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token, Reply reply) {
         if (isNotFound(reply) && !token.loggedIn()) {
             request.session()
                     .setNotice(new Frame.Notice(
@@ -254,7 +259,12 @@ public final class KeyPages implements Area {
                 values.put(
                         "list",
                         Listing.of(
-                                key.link(), parameters, found.versions().reversed(), Map.of(), "", Listing.PAGE_SIZE / 2));
+                                key.link(),
+                                parameters,
+                                found.versions().reversed(),
+                                Map.of(),
+                                "",
+                                Listing.PAGE_SIZE / 2));
             }
             case Reply.Refused it -> values.put("refusal", it.detail());
         }

@@ -56,6 +56,7 @@ public record ShownKey(KeyDetails details, boolean isNamed) {
 
     boolean hasLimits() {
         return KeyFormat.attributes(main()).stream()
-                .anyMatch(it -> it.type().equals("vendor-usage-limits") && !it.value().isEmpty());
+                .anyMatch(it ->
+                        it.type().equals("vendor-usage-limits") && !it.value().isEmpty());
     }
 }

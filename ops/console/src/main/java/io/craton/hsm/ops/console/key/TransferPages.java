@@ -21,16 +21,16 @@ import java.util.Map;
 public final class TransferPages implements Area {
     private static final String PATH = "/slots/{slot}/transfer";
 
-    private static final Change PREPARE = Change.of(
-                    PATH + "/prepare", KeyApi.PREPARE_TRANSFER, PATH, "Transport key generated.");
-    private static final Change IMPORT = Change.of(
-                    PATH + "/import", KeyApi.IMPORT_TRANSFER, "/slots/{slot}/keys", "");
-    private static final Change EXPORT = Change.of(
-                    "/slots/{slot}/keys/{key}/transfer", KeyApi.EXPORT_TRANSFER, AttestationPages.KEY_VIEW, "");
+    private static final Change PREPARE =
+            Change.of(PATH + "/prepare", KeyApi.PREPARE_TRANSFER, PATH, "Transport key generated.");
+    private static final Change IMPORT = Change.of(PATH + "/import", KeyApi.IMPORT_TRANSFER, "/slots/{slot}/keys", "");
+    private static final Change EXPORT =
+            Change.of("/slots/{slot}/keys/{key}/transfer", KeyApi.EXPORT_TRANSFER, AttestationPages.KEY_VIEW, "");
     private static final TextResult FILE = TextResult.of(
             "Transfer file",
             "Only the token with the transport key can import this file. It is not stored.",
-            KeyApi.EXPORT_TRANSFER, Transfers.Exported::transfer,
+            KeyApi.EXPORT_TRANSFER,
+            Transfers.Exported::transfer,
             "key.transfer");
 
     private final RouteCaller api;
@@ -57,9 +57,10 @@ public final class TransferPages implements Area {
                         request,
                         EXPORT,
                         path,
-                        KeyReader.of(api, request, path).command("transfer export", path) + " --to=" + CommandLines.quoted(request.form().text("to"))));
+                        KeyReader.of(api, request, path).command("transfer export", path) + " --to="
+                                + CommandLines.quoted(request.form().text("to"))));
         routes.change(Change.of(
-                        "/slots/{slot}/trust", KeyApi.TRUST_TRANSPORT_KEY, "/slots/{slot}", "Transport key trusted."));
+                "/slots/{slot}/trust", KeyApi.TRUST_TRANSPORT_KEY, "/slots/{slot}", "Transport key trusted."));
     }
 
     private Page page(SignedInRequest request, ConsoleSession.OpenToken token) {
@@ -82,6 +83,12 @@ public final class TransferPages implements Area {
                 found -> writer.page(
                         "transfer.jte",
                         frame,
-                        Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", Change.read(KeyApi.LIST_TRANSPORT_KEYS, found))));
+                        Map.of(
+                                "slot",
+                                token.slot(),
+                                "loggedIn",
+                                token.loggedIn(),
+                                "found",
+                                Change.read(KeyApi.LIST_TRANSPORT_KEYS, found))));
     }
 }

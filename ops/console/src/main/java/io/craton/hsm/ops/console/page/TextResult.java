@@ -19,7 +19,6 @@ public record TextResult(String title, String lead, Function<JsonNode, String> t
         return new TextResult(title, lead, answer -> text.apply(Change.read(endpoint, answer)), file);
     }
 
-
     /** Makes the change, and shows its text with a link back to the change's next page. */
     public FormResult show(
             RouteCaller api,
@@ -34,15 +33,7 @@ public record TextResult(String title, String lead, Function<JsonNode, String> t
                 .<FormResult>map(answer -> new FormResult.Shown(writer.page(
                         "text-result.jte",
                         writer.frame(request, section, title, command),
-                        Map.of(
-                                "lead",
-                                lead,
-                                "text",
-                                text.apply(answer),
-                                "file",
-                                file,
-                                "back",
-                                change.nextPage(path)))))
+                        Map.of("lead", lead, "text", text.apply(answer), "file", file, "back", change.nextPage(path)))))
                 .orElseGet(() -> change.result(reply, path));
     }
 }

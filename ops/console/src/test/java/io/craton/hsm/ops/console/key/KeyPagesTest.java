@@ -2,15 +2,15 @@ package io.craton.hsm.ops.console.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Form;
