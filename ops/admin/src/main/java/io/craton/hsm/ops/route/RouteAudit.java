@@ -6,6 +6,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import java.util.ArrayList;
@@ -89,7 +90,9 @@ public final class RouteAudit {
 
     private static Act act(Route<?, ?> route, ApiCall<? extends Record> call) {
         Act act = Act.of(route.operation().id()).with(details(call.parameters()));
-        return call.request() instanceof Route.OnRecord ? act.with(details(withoutSecrets(call.request()))) : act;
+        return call.request() instanceof Route.OnRecord || call.request() instanceof OnRecord
+                ? act.with(details(withoutSecrets(call.request())))
+                : act;
     }
 
     private static Map<String, Object> withoutSecrets(Record request) {

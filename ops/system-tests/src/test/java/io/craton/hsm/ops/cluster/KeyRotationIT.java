@@ -67,17 +67,11 @@ class KeyRotationIT {
             admin.doneWhenAvailable("key rotation set orders --every 1d --first 10s --overlap 1s" + login(cluster));
             cluster.signal(cluster.settledLeader(), "KILL");
 
-            // Only an application that stays logged in lets the cluster create the successor.
-            LoopClient holder = cluster.loop(cluster.home().resolve("client.conf"), "sign", "holder", 300);
-            try {
-                await().atMost(DEADLINE)
-                        .pollInterval(Duration.ofSeconds(2))
-                        .untilAsserted(
-                                () -> assertThat(admin.run("key inventory").out())
-                                        .containsPattern("orders.v1 .* deactivated"));
-            } finally {
-                holder.kill();
-            }
+            // The demo token is unattended, so nobody has to log in.
+            await().atMost(DEADLINE)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(() ->
+                            assertThat(admin.run("key inventory").out()).containsPattern("orders.v1 .* deactivated"));
 
             await().atMost(DEADLINE)
                     .pollInterval(Duration.ofSeconds(2))
