@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class AllowList {
     /** An {@link Admission} or a {@link Rejection}. */
-    sealed interface Verdict permits Admission, Rejection {}
+    public sealed interface Verdict permits Admission, Rejection {}
 
     /**
      * @param application the one that the client belonged to
