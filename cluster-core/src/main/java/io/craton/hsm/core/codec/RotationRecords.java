@@ -1,15 +1,18 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.codec.proto.DeletionProto;
 import io.craton.hsm.core.codec.proto.KeyRotatedProto;
 import io.craton.hsm.core.codec.proto.KeyStageProto;
 import io.craton.hsm.core.codec.proto.KeyVersionProto;
 import io.craton.hsm.core.codec.proto.RotationScheduleProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.Rotation;
-import io.craton.hsm.core.rotation.RotationLedger;
-import io.craton.hsm.core.rotation.RotationSchedule;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.token.TokenEvent;
 import java.util.Comparator;
 import java.util.List;
@@ -17,26 +20,59 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The persisted form of {@link RotationLedger} and of the event that changes it. */
+/** The persisted form of {@link VersionLedger} and of the events that change it. */
 final class RotationRecords {
     /** The current version and its successor. */
     private static final int MAX_CHANGED_VERSIONS = 2;
 
     private RotationRecords() {}
 
-    static void write(RotationLedger value, TokenStateProto.Builder proto) {
+    static void write(VersionLedger value, TokenStateProto.Builder proto) {
         value.versions().values().forEach(version -> proto.addKeyVersions(write(version)));
+        value.deletions()
+                .forEach((series, it) ->
+                        proto.addKeyDeletions(write(new TokenEvent.DeletionScheduled(series, Optional.of(it)))));
     }
 
     /** @param objects the objects of the token */
-    static RotationLedger read(TokenStateProto proto, Set<ObjectHandle> objects) {
-        List<KeyVersion> versions = read(proto.getKeyVersionsList());
+    static VersionLedger read(TokenStateProto proto, Set<ObjectHandle> objects) {
+        List<VersionRecord> versions = read(proto.getKeyVersionsList());
         @Nullable ObjectHandle key = null;
-        for (KeyVersion version : versions) {
+        for (VersionRecord version : versions) {
             key = Check.after(key, version.key(), Comparator.naturalOrder(), "key versions");
             Check.that(objects.contains(key), "a version without an object");
         }
-        return RotationLedger.EMPTY.with(versions);
+        VersionLedger ledger = VersionLedger.EMPTY.with(versions);
+        @Nullable ObjectHandle series = null;
+        for (DeletionProto entry : proto.getKeyDeletionsList()) {
+            TokenEvent.DeletionScheduled it = read(entry);
+            series = Check.after(series, it.series(), Comparator.naturalOrder(), "scheduled deletions");
+            ledger = ledger.withDeletion(series, it.deletion());
+            Check.that(ledger.deletionOf(series).isPresent(), "a scheduled deletion without a key or a time");
+        }
+        return ledger;
+    }
+
+    static DeletionProto write(TokenEvent.DeletionScheduled event) {
+        DeletionProto.Builder proto =
+                DeletionProto.newBuilder().setSeries(event.series().value());
+        event.deletion()
+                .ifPresent(it -> proto.setBy(UsageRecords.write(it.by()))
+                        .setDueMillis(it.dueMillis())
+                        .setEpoch(it.epoch()));
+        return proto.build();
+    }
+
+    static TokenEvent.DeletionScheduled read(DeletionProto proto) {
+        Check.known(proto);
+        return new TokenEvent.DeletionScheduled(
+                SharedRecords.objectHandle(proto.getSeries()),
+                proto.hasBy()
+                        ? Optional.of(new ScheduledDeletion(
+                                time(proto.getDueMillis()),
+                                UsageRecords.read(proto.getBy()),
+                                Check.within(ScheduledDeletion.HELD, Long.MAX_VALUE, proto.getEpoch(), "epoch")))
+                        : Optional.empty());
     }
 
     static KeyRotatedProto write(TokenEvent.KeyRotated event) {
@@ -59,7 +95,7 @@ final class RotationRecords {
                 proto.hasCreator() ? Optional.of(UsageRecords.read(proto.getCreator())) : Optional.empty());
     }
 
-    private static KeyVersionProto write(KeyVersion version) {
+    private static KeyVersionProto write(VersionRecord version) {
         KeyVersionProto.Builder proto = KeyVersionProto.newBuilder()
                 .setKey(version.key().value())
                 .setSeries(version.series().value())
@@ -80,20 +116,20 @@ final class RotationRecords {
         return proto.build();
     }
 
-    private static List<KeyVersion> read(List<KeyVersionProto> protos) {
+    private static List<VersionRecord> read(List<KeyVersionProto> protos) {
         return protos.stream().map(RotationRecords::read).toList();
     }
 
-    private static KeyVersion read(KeyVersionProto proto) {
+    private static VersionRecord read(KeyVersionProto proto) {
         Check.known(proto);
-        return new KeyVersion(
+        return new VersionRecord(
                 SharedRecords.objectHandle(proto.getKey()),
                 SharedRecords.objectHandle(proto.getSeries()),
                 (int) Check.within(1, Integer.MAX_VALUE, proto.getNumber(), "version of a key"),
                 switch (proto.getStage()) {
-                    case KEY_STAGE_STAGED -> KeyVersion.Stage.STAGED;
-                    case KEY_STAGE_CURRENT -> KeyVersion.Stage.CURRENT;
-                    case KEY_STAGE_PREVIOUS -> KeyVersion.Stage.PREVIOUS;
+                    case KEY_STAGE_STAGED -> Key.Stage.STAGED;
+                    case KEY_STAGE_CURRENT -> Key.Stage.CURRENT;
+                    case KEY_STAGE_PREVIOUS -> Key.Stage.PREVIOUS;
                     case KEY_STAGE_UNSPECIFIED, UNRECOGNIZED ->
                         throw new CorruptRecordException("unknown stage of a key");
                 },

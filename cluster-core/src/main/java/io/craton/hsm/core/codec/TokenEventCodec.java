@@ -110,6 +110,10 @@ public final class TokenEventCodec {
                         .setBy(write(it.by())));
             case TokenEvent.ObjectsCreated it -> proto.setObjectsCreated(proto(it));
             case TokenEvent.KeyRotated it -> proto.setKeyRotated(RotationRecords.write(it));
+            case TokenEvent.PartsRecorded it -> proto.setPartsRecorded(PartRecords.write(it));
+            case TokenEvent.PartsDestroyed it -> proto.setPartsDestroyed(PartRecords.write(it));
+            case TokenEvent.DeletionScheduled it -> proto.setDeletionScheduled(RotationRecords.write(it));
+            case TokenEvent.KeyRequestDone it -> proto.setKeyRequestDone(PartRecords.write(it));
             case TokenEvent.ObjectChanged it ->
                 proto.setObjectChanged(TokenObjectChangedProto.newBuilder()
                         .setCause(write(it.cause()))
@@ -231,6 +235,10 @@ public final class TokenEventCodec {
             case APPLICATION_DETACHED -> event(proto.getApplicationDetached());
             case OBJECTS_CREATED -> event(proto.getObjectsCreated());
             case KEY_ROTATED -> RotationRecords.read(proto.getKeyRotated());
+            case PARTS_RECORDED -> PartRecords.read(proto.getPartsRecorded());
+            case PARTS_DESTROYED -> PartRecords.read(proto.getPartsDestroyed());
+            case DELETION_SCHEDULED -> RotationRecords.read(proto.getDeletionScheduled());
+            case KEY_REQUEST_DONE -> PartRecords.read(proto.getKeyRequestDone());
             case OBJECT_CHANGED -> event(proto.getObjectChanged());
             case OBJECT_DESTROYED -> event(proto.getObjectDestroyed());
             case APPLICATION_EVICTED -> event(proto.getApplicationEvicted());

@@ -14,10 +14,10 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.ContextLogin;
 import io.craton.hsm.core.token.EncryptionLedger;
-import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenLimits;
@@ -79,7 +79,8 @@ public final class TokenStateCodec {
         KeyStateRecords.write(state.lifecycles().states(), proto);
         LimitRecords.write(state.lifecycles().limits(), proto);
         DuplicateRecords.write(state.lifecycles().duplicates(), proto);
-        RotationRecords.write(state.lifecycles().rotations(), proto);
+        RotationRecords.write(state.lifecycles().versions(), proto);
+        PartRecords.write(state.lifecycles().parts(), proto);
         proto.setEncryptionsFloor(state.encryptions().floor());
         state.encryptions()
                 .used()
@@ -160,9 +161,10 @@ public final class TokenStateCodec {
                 encryptions(proto),
                 UsageRecords.read(proto, objects.keySet()),
                 new KeyLifecycles(
+                        PartRecords.read(proto, objects.keySet()),
+                        RotationRecords.read(proto, objects.keySet()),
                         KeyStateRecords.read(proto, objects.keySet()),
                         LimitRecords.read(proto, objects.keySet()),
-                        RotationRecords.read(proto, objects.keySet()),
                         DuplicateRecords.read(proto, objects.keySet())));
         requireConsistency(state);
         return state;

@@ -91,6 +91,12 @@ public record Call(
         return new Call(principal(), application, sequence, oldestUnanswered, otherDeadlineNanos, moves);
     }
 
+    /** A call of an operator or a node for a request that needs no session, and so no request number. */
+    public static Call withoutSession(Principal principal, long deadlineNanos) {
+        return new Call(
+                principal, new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])), 1, 1, deadlineNanos, 0);
+    }
+
     public RequestId request() {
         return new RequestId(application, sequence);
     }

@@ -40,6 +40,9 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         OperationSpec use();
     }
 
+    /** Admits the requests of {@link KeyRequest}, which are declared in their own file. */
+    sealed interface AboutKeys<R> extends HsmRequest<R> permits KeyRequest {}
+
     // Tokens
 
     /** The tokens in the granted slots among {@code slots}, and the first empty one of these, ordered by slot. */

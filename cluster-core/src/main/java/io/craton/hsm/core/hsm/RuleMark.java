@@ -1,6 +1,7 @@
 package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class RuleMark {
     private volatile @Nullable KeyRule rule;
     private volatile @Nullable KeyState keyState;
+    private volatile @Nullable KeyRefusal keyRefusal;
+    private volatile boolean needsFreeName;
 
     /** Turns the result of a check into an outcome, and records the violated rule. */
     public Outcome<Outcome.Unit> enforce(Optional<KeyRule> violated) {
@@ -37,5 +40,27 @@ public final class RuleMark {
 
     public Optional<KeyRule> violated() {
         return Optional.ofNullable(rule);
+    }
+
+    /**
+     * Makes the call create token objects only if no other key has their label or ID, which PKCS#11 does not require.
+     * Keys without an ID then get a random one. Call it before the request is sent.
+     */
+    public void requireFreeName() {
+        needsFreeName = true;
+    }
+
+    public boolean needsFreeName() {
+        return needsFreeName;
+    }
+
+    /** Records why the token has refused a request about a key, and returns the refusal. */
+    public <T> Outcome<T> refuse(KeyRefusal reason) {
+        keyRefusal = reason;
+        return Outcome.refused(reason.fault());
+    }
+
+    public Optional<KeyRefusal> keyRefusal() {
+        return Optional.ofNullable(keyRefusal);
     }
 }

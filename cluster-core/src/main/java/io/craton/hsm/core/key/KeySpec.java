@@ -17,7 +17,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
-import io.craton.hsm.core.rotation.Successor;
 import io.craton.hsm.core.x509.Der;
 import java.math.BigInteger;
 import java.util.Arrays;

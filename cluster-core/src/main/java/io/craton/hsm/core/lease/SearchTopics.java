@@ -3,6 +3,7 @@ package io.craton.hsm.core.lease;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.ApplicationState;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -69,14 +71,10 @@ public final class SearchTopics {
         return switch (event) {
             case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ -> Set.of(EVERYTHING);
             case TokenEvent.ObjectsCreated it -> ofObjects(it.objects(), attributes);
-            case TokenEvent.KeyRotated it ->
-                ofObjects(
-                        it.objects().stream()
-                                .flatMap(object -> versions(object.handle(), before, after).stream())
-                                .toList(),
-                        attributes);
+            case TokenEvent.KeyEvent it -> ofObjects(withCertificates(it.revoked(), before, after), attributes);
             case TokenEvent.ObjectChanged it -> ofObjects(versions(it.object().handle(), before, after), attributes);
-            case TokenEvent.ObjectDestroyed it -> ofObjects(versions(it.object(), before, after), attributes);
+            case TokenEvent.ObjectDestroyed it ->
+                ofObjects(withCertificates(List.of(it.object()), before, after), attributes);
             // Every event that changes a login or evicts a session increases the stamp.
             case TokenEvent _ -> before.stamp() == after.stamp() ? Set.of() : ofApplications(before, after);
         };
@@ -87,6 +85,19 @@ public final class SearchTopics {
         return !some.isEmpty()
                 && !others.isEmpty()
                 && (some.contains(EVERYTHING) || others.contains(EVERYTHING) || !Collections.disjoint(some, others));
+    }
+
+    /** The state and the stage of a key decide whether a search finds its certificates. */
+    private static List<StoredObject> withCertificates(List<ObjectHandle> keys, TokenState before, TokenState after) {
+        return keys.stream()
+                .flatMap(key -> Stream.concat(
+                        Stream.of(key),
+                        before.lifecycles().parts().companionsOf(key).stream()
+                                .filter(PartRecord::isCertificate)
+                                .map(PartRecord::part)))
+                .distinct()
+                .flatMap(handle -> versions(handle, before, after).stream())
+                .toList();
     }
 
     private static List<StoredObject> versions(ObjectHandle handle, TokenState before, TokenState after) {

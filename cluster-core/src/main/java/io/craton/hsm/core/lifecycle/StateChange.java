@@ -22,6 +22,11 @@ public record StateChange(KeyState to, String reason, UserAndTime by) {
     }
 
     public StateChange {
+        check(to, reason);
+    }
+
+    /** @throws IllegalArgumentException if the state or the reason cannot be recorded */
+    public static void check(KeyState to, String reason) {
         if (to == KeyState.PRE_ACTIVE || to == KeyState.DESTROYED) {
             throw new IllegalArgumentException("the state " + to.word() + " is not recorded");
         }

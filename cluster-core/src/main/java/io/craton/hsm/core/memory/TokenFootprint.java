@@ -2,8 +2,8 @@ package io.craton.hsm.core.memory;
 
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.ApplicationState;
-import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.KeyUser;
@@ -29,6 +29,9 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
 
     /** A history, limit, state or version of a key, or the daily counts of a user. */
     private static final int RECORD_BYTES = 1024;
+
+    /** The record of a public key or certificate, with its entries in the indexes. */
+    private static final int PART_BYTES = 256;
 
     /** A process with its nodes and its first results, so that a call that receives its answers adds nothing. */
     private static final int PROCESS_BYTES = 3 * 1024;
@@ -79,8 +82,11 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
                 + state.unattended().map(it -> it.pins().size()).orElse(0)
                 + keys.states().records().size()
                 + keys.limits().keys().size()
-                + keys.rotations().versions().size();
-        return records * RECORD_BYTES + (long) state.encryptions().used().size() * ENCRYPTION_COUNT_BYTES;
+                + keys.versions().versions().size()
+                + keys.versions().deletions().size();
+        return records * RECORD_BYTES
+                + (long) keys.parts().records().size() * PART_BYTES
+                + (long) state.encryptions().used().size() * ENCRYPTION_COUNT_BYTES;
     }
 
     private static void addProcesses(Map<OwnerId, Long> byOwner, TokenState state, int sign) {

@@ -43,6 +43,22 @@ public final class VersionLabels {
                 .orElse(label);
     }
 
+    /** Whether a search has both a label and an ID, so that the label may be the name of another version. */
+    public static boolean namesVersion(Attributes wanted) {
+        return wanted.has(AttributeType.LABEL)
+                && wanted.bytes(AttributeType.ID).filter(id -> !id.isEmpty()).isPresent();
+    }
+
+    /** Whether an object of this version matches a search once its label has lost the suffix. */
+    public static boolean matchesByName(Attributes object, long version, Attributes wanted) {
+        return object.bytes(AttributeType.LABEL)
+                .filter(label -> object.toBuilder()
+                        .put(AttributeType.LABEL, nameOf(label, version))
+                        .build()
+                        .matches(wanted))
+                .isPresent();
+    }
+
     private static byte[] suffix(long version) {
         return (".v" + version).getBytes(StandardCharsets.US_ASCII);
     }

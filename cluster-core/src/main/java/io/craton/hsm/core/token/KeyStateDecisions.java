@@ -1,38 +1,34 @@
 package io.craton.hsm.core.token;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.Duplicates;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides an operator's change of the state of a key, and of the keys that share its value. */
-public final class KeyStateDecisions {
+/** Decides a change of the state of a key, and of the keys that share its value. Pure. */
+final class KeyStateDecisions {
+    private final TokenKeys keys;
     private final TokenState state;
-    private final Function<StoredObject, Optional<Attributes>> reader;
 
-    /** @param reader returns nothing for a private object while nobody is logged in */
-    public KeyStateDecisions(TokenState state, Function<StoredObject, Optional<Attributes>> reader) {
-        this.state = state;
-        this.reader = reader;
+    KeyStateDecisions(TokenKeys keys) {
+        this.keys = keys;
+        this.state = keys.state();
     }
 
     /** Includes the dates only of a public object. Empty if the token never had an object with this handle. */
-    public Optional<KeyStatus> status(ObjectHandle key) {
+    Optional<KeyStatus> status(ObjectHandle key) {
         if (!key.isWellFormed()
                 || key.isSessionObject()
                 || key.isBuiltIn()
@@ -40,7 +36,7 @@ public final class KeyStateDecisions {
             return Optional.empty();
         }
         Optional<Attributes> attributes =
-                state.object(key).filter(object -> !object.isPrivate()).flatMap(reader);
+                state.object(key).filter(object -> !object.isPrivate()).flatMap(keys.reader()::read);
         return Optional.of(
                 new KeyStatus(state.object(key).isPresent(), states().of(key), validity(states(), key, attributes)));
     }
@@ -48,61 +44,77 @@ public final class KeyStateDecisions {
     /**
      * Idempotent. The result lists the keys that the change covers.
      *
-     * <p>Refused: OBJECT_HANDLE_INVALID; KEY_HANDLE_INVALID if the object is not a key; ACTION_PROHIBITED if the change
-     * is not a transition; USER_NOT_LOGGED_IN if the change depends on a private object that cannot be read.
+     * <p>Refused: KEY_HANDLE_INVALID if the object is not a key; ACTION_PROHIBITED if the change is not a transition;
+     * USER_NOT_LOGGED_IN if the change depends on a private object that cannot be read.
      *
+     * @param key an existing object
      * @param liftsMillis the time of the suspension that an activation ends, so that a late retry cannot end another
+     * @param mayCover which keys the change may cover
      */
-    public Decision<TokenEvent> change(ObjectHandle key, StateChange change, long liftsMillis) {
-        Optional<StoredObject> object = state.object(key);
-        if (object.isEmpty()) {
-            return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
-        }
-        Optional<Attributes> attributes = object.flatMap(reader);
+    Decision<TokenEvent> change(
+            ObjectHandle key, StateChange change, long liftsMillis, Predicate<ObjectHandle> mayCover) {
+        Optional<Attributes> attributes = keys.part(key).map(Key.Part::attributes);
         if (attributes.isPresent() && !isKey(attributes.get())) {
             return Decision.refused(Fault.KEY_HANDLE_INVALID);
         }
+        ObjectHandle main = keys.mainOf(key);
+        Optional<Key.Part> readable = keys.part(main);
         boolean needsDates =
                 change.to() == KeyState.ACTIVE && states().of(key).last().isEmpty();
-        if ((attributes.isEmpty() && needsDates) || (object.get().material().isEmpty() && hasHiddenObjects())) {
+        boolean isKnownKey = attributes.isPresent()
+                || state.object(key).flatMap(StoredObject::material).isPresent();
+        if ((readable.isEmpty() && needsDates) || !isKnownKey) {
             return Decision.refused(Fault.USER_NOT_LOGGED_IN);
         }
-        return change(key, attributes, change, liftsMillis);
+        List<ObjectHandle> covered = Stream.concat(
+                        Stream.of(key),
+                        readable.map(keys::sharingValueWith)
+                                .orElseGet(() -> Stream.concat(keys.keysOf(main), changedWith(main))))
+                .distinct()
+                .filter(mayCover)
+                .limit(KeyStates.MAX_KEYS_AT_ONCE)
+                .filter(each -> change.to() != KeyState.ACTIVE || !isSuspendedAfter(each, liftsMillis))
+                .toList();
+        return change(key, attributes, covered, change, liftsMillis);
     }
 
     private Decision<TokenEvent> change(
-            ObjectHandle key, Optional<Attributes> attributes, StateChange change, long liftsMillis) {
+            ObjectHandle key,
+            Optional<Attributes> attributes,
+            List<ObjectHandle> covered,
+            StateChange change,
+            long liftsMillis) {
         KeyState before = validity(states(), key, attributes).stateAt(change.atMillis());
         StateChange.Effect effect = before == KeyState.PRE_ACTIVE && change.to() == KeyState.ACTIVE
                 ? StateChange.Effect.EARLY_START
                 : StateChange.Effect.IMMEDIATE;
-        List<ObjectHandle> family = attributes.map(it -> family(key, it)).orElseGet(() -> changedWith(key)).stream()
-                .filter(each -> change.to() != KeyState.ACTIVE || !isSuspendedAfter(each, liftsMillis))
-                .toList();
-        KeyState after =
-                validity(states().with(family, change, effect), key, attributes).stateAt(change.atMillis());
+        KeyState after = validity(states().with(covered, change, effect), key, attributes)
+                .stateAt(change.atMillis());
         if ((before != change.to() && !before.mayBecome(change.to()))
                 || after != change.to()
                 || liftsAnotherSuspension(key, change, liftsMillis)) {
             return Decision.refused(Fault.ACTION_PROHIBITED);
         }
-        List<ObjectHandle> changed = family.stream()
+        List<ObjectHandle> changed = covered.stream()
                 .filter(each -> !states().of(each).after(change, effect).equals(states().of(each)))
                 .toList();
         return new Decision.Accepted<>(
                 changed.isEmpty() ? List.of() : List.of(new TokenEvent.KeyStatesChanged(changed, change, effect)),
-                new Result.Objects(family));
+                new Result.Objects(covered));
     }
 
     /**
      * Repeats a change that a restore has undone, for exactly one key and without reading it. Does nothing if the key is
      * newer than the backup, or cannot take that state.
      */
-    public Decision<TokenEvent> repeat(ObjectHandle key, StateChange change) {
+    Decision<TokenEvent> repeat(ObjectHandle key, StateChange change) {
         // Copies follow their original even after it was destroyed.
         boolean applies = state.object(key)
                 .map(object -> object.material().isPresent()
-                        || reader.apply(object).filter(KeyStateDecisions::isKey).isPresent())
+                        || keys.reader()
+                                .read(object)
+                                .filter(KeyStateDecisions::isKey)
+                                .isPresent())
                 .orElseGet(
                         () -> change.to() != KeyState.SUSPENDED && status(key).isPresent());
         StateChange.Effect effect = StateChange.Effect.IMMEDIATE;
@@ -123,10 +135,6 @@ public final class KeyStateDecisions {
                 .orElseGet(() -> states.of(key).validity());
     }
 
-    private boolean hasHiddenObjects() {
-        return !state.hasDataKey() && state.objects().values().stream().anyMatch(StoredObject::isPrivate);
-    }
-
     private boolean isSuspendedAfter(ObjectHandle key, long millis) {
         return states().of(key)
                 .last()
@@ -142,40 +150,12 @@ public final class KeyStateDecisions {
                         .isPresent();
     }
 
-    /**
-     * The key, its originals, and the keys with the same public key. Copies need no record, because they follow their
-     * originals. Private keys come before public ones, which any application could create in large numbers.
-     */
-    private List<ObjectHandle> family(ObjectHandle key, Attributes attributes) {
-        Optional<Octets> publicKey =
-                attributes.bytes(AttributeType.PUBLIC_KEY_INFO).filter(info -> !info.isEmpty());
-        Stream<ObjectHandle> pair = publicKey.isEmpty()
-                ? Stream.empty()
-                : state.objects().values().stream()
-                        .filter(object -> reader.apply(object)
-                                .filter(other -> isKey(other)
-                                        && other.bytes(AttributeType.PUBLIC_KEY_INFO)
-                                                .equals(publicKey))
-                                .isPresent())
-                        .sorted(Comparator.comparing(object -> object.material().isEmpty()))
-                        .map(StoredObject::handle);
-        return Stream.of(Stream.of(key), KeyCopies.originals(attributes).stream(), pair)
-                .flatMap(Function.identity())
-                .distinct()
-                .limit(KeyStates.MAX_KEYS_AT_ONCE)
-                .toList();
-    }
-
-    /** Without its attributes, the only known relatives of a key are those that its last change covered. */
-    private List<ObjectHandle> changedWith(ObjectHandle key) {
-        Optional<StateChange> last = states().of(key).last();
-        Stream<ObjectHandle> others = states().records().entrySet().stream()
-                .filter(other -> last.isPresent() && other.getValue().last().equals(last))
-                .map(Map.Entry::getKey);
-        return Stream.concat(Stream.of(key), others)
-                .distinct()
-                .limit(KeyStates.MAX_KEYS_AT_ONCE)
-                .toList();
+    /** Without its attributes, the only other known relatives of a key are those that its last change covered. */
+    private Stream<ObjectHandle> changedWith(ObjectHandle key) {
+        return states().of(key).last().stream()
+                .flatMap(last -> states().records().entrySet().stream()
+                        .filter(other -> other.getValue().last().equals(Optional.of(last)))
+                        .map(Map.Entry::getKey));
     }
 
     private static boolean isKey(Attributes object) {
@@ -190,11 +170,11 @@ public final class KeyStateDecisions {
                 states = states.without(key);
             }
         }
-        return state.withLifecycles(state.lifecycles().with(states)).restamped();
+        return state.withLifecycles(state.lifecycles().with(states));
     }
 
     /** Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing. */
-    public static Decision<TokenEvent> duplicate(TokenState state, ObjectHandle object, boolean isBackup) {
+    static Decision<TokenEvent> duplicate(TokenState state, ObjectHandle object, boolean isBackup) {
         if (!isBackup && state.object(object).isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }

@@ -131,12 +131,9 @@ public record LimitDecisions(long epoch) {
     static TokenState evolve(TokenState state, LimitEvent event) {
         TokenState next = state.withLifecycles(
                 state.lifecycles().with(state.lifecycles().limits().after(event)));
-        if (!(event instanceof LimitEvent.KeyUpdated it)) {
-            return next;
-        }
-        if (state.object(it.handle()).isEmpty()) {
-            return state;
-        }
-        return it.revokes() ? next.restamped() : next;
+        return event instanceof LimitEvent.KeyUpdated it
+                        && state.object(it.handle()).isEmpty()
+                ? state
+                : next;
     }
 }

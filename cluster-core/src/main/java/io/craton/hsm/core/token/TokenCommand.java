@@ -6,10 +6,12 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A command for a token. Random bytes, sealed blobs and the outcome of a PIN check are part of the command, because the
@@ -169,9 +171,40 @@ public sealed interface TokenCommand {
     /** Returns the result of the request if it was executed before, and otherwise an empty result. Changes nothing. */
     record FindResult(Cause cause) implements Requested {}
 
-    /** @param by the creator, for the key statistics */
-    record CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by)
-            implements Requested {}
+    /**
+     * Creates token objects, and records which keys they are parts of.
+     *
+     * @param grants of the creator, as in {@link Requester}; they decide which existing keys the objects may join
+     * @param needsFreeName whether to refuse a label or ID that another key has
+     */
+    record CreateObjects(
+            Cause cause,
+            SessionHandle session,
+            List<NewObject> objects,
+            UserAndTime by,
+            List<String> grants,
+            boolean needsFreeName)
+            implements Requested {
+        /** A creation that may repeat names, and that joins only the keys of the same creator. */
+        public CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by) {
+            this(cause, session, objects, by, List.of(), false);
+        }
+
+        /** The command with its objects in another sealed form. */
+        public CreateObjects resealed(UnaryOperator<NewObject> reseal) {
+            return new CreateObjects(
+                    cause, session, objects.stream().map(reseal).toList(), by, grants, needsFreeName);
+        }
+    }
+
+    /** Changes a key at the leader's time. */
+    record ChangeKey(KeyCommand command, KeyClock clock) implements TokenCommand {}
+
+    /**
+     * Announces a copy of a key, or a token backup up to an object. Idempotent. Refused with OBJECT_HANDLE_INVALID for a
+     * copy of nothing.
+     */
+    record Duplicate(ObjectHandle object, boolean isBackup) implements TokenCommand {}
 
     /** Adds a node's counts to the key statistics. Idempotent. */
     record ReportUses(UsageReport report) implements TokenCommand {}

@@ -7,13 +7,16 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
-import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A change of a token. It is persisted and replicated before it is acknowledged. */
 public sealed interface TokenEvent {
@@ -112,16 +115,7 @@ public sealed interface TokenEvent {
 
     record ObjectsCreated(Cause cause, List<StoredObject> objects, UserAndTime by) implements TokenEvent {}
 
-    /** Committed before the copy or backup is made. See {@link io.craton.hsm.core.lifecycle.Duplicates#with}. */
-    record Duplicated(ObjectHandle object, boolean isBackup) implements TokenEvent {}
-
     record UsesReported(UsageReport report) implements TokenEvent {}
-
-    /** Keys changed their state. A key whose recorded state forbids the change stays as it is. */
-    record KeyStatesChanged(List<ObjectHandle> keys, StateChange change, StateChange.Effect effect)
-            implements TokenEvent {}
-    /** Usage limits or their counters have changed. */
-    record LimitsChanged(LimitEvent change) implements TokenEvent {}
 
     /**
      * An operator restores a token backup.
@@ -131,15 +125,6 @@ public sealed interface TokenEvent {
     record Restoring(RequestId by, RestoreStep step) implements TokenEvent {}
 
     record ObjectChanged(Cause cause, StoredObject object) implements TokenEvent {}
-
-    /**
-     * A step of a rotation, or a changed schedule.
-     *
-     * @param objects new objects, and existing ones with another label
-     * @param creator of the new objects; empty if there are none
-     */
-    record KeyRotated(List<StoredObject> objects, List<KeyVersion> versions, Optional<UserAndTime> creator)
-            implements TokenEvent {}
 
     record ObjectDestroyed(Cause cause, ObjectHandle object) implements TokenEvent {}
 
@@ -156,4 +141,78 @@ public sealed interface TokenEvent {
             return objects.isEmpty() && loginKey.isEmpty() && unattendedKey.isEmpty();
         }
     }
+
+    /** The family of events about keys. Each says which objects it affects, so the token actor need not tell them apart. */
+    sealed interface KeyEvent extends TokenEvent {
+        /** The objects that it stores or replaces. */
+        default List<StoredObject> written() {
+            return List.of();
+        }
+
+        default List<ObjectHandle> destroyed() {
+            return List.of();
+        }
+
+        /** The objects that lease holders must drop. The event increases the stamp exactly if there are any. */
+        default List<ObjectHandle> revoked() {
+            return Stream.concat(written().stream().map(StoredObject::handle), destroyed().stream())
+                    .toList();
+        }
+    }
+
+    /** @param revokes whether a part existed before, so that other grants may now cover it */
+    record PartsRecorded(List<PartRecord> parts, boolean revokes) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> revoked() {
+            return revokes ? parts.stream().map(PartRecord::part).toList() : List.of();
+        }
+    }
+
+    /** A key, one of its versions, or its certificates were destroyed. */
+    record PartsDestroyed(List<ObjectHandle> objects) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> destroyed() {
+            return objects;
+        }
+    }
+
+    /**
+     * A step of a rotation, or a changed schedule.
+     *
+     * @param objects new objects, and existing ones with another label
+     * @param creator of the new objects; empty if there are none
+     */
+    record KeyRotated(List<StoredObject> objects, List<VersionRecord> versions, Optional<UserAndTime> creator)
+            implements KeyEvent {
+        @Override
+        public List<StoredObject> written() {
+            return objects;
+        }
+    }
+
+    /** Keys changed their state. A key whose recorded state forbids the change stays as it is. */
+    record KeyStatesChanged(List<ObjectHandle> keys, StateChange change, StateChange.Effect effect)
+            implements KeyEvent {
+        @Override
+        public List<ObjectHandle> revoked() {
+            return keys;
+        }
+    }
+
+    /** Usage limits or their counters have changed. */
+    record LimitsChanged(LimitEvent change) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> revoked() {
+            return change instanceof LimitEvent.KeyUpdated it && it.revokes() ? List.of(it.handle()) : List.of();
+        }
+    }
+
+    /** @param deletion empty if it was cancelled */
+    record DeletionScheduled(ObjectHandle series, Optional<ScheduledDeletion> deletion) implements KeyEvent {}
+
+    /** Committed before the copy or backup is made. See {@link io.craton.hsm.core.lifecycle.Duplicates#with}. */
+    record Duplicated(ObjectHandle object, boolean isBackup) implements KeyEvent {}
+
+    /** Ends the events of a {@link KeyCommand} in a session, and keeps its result for a retry. */
+    record KeyRequestDone(Cause cause, List<ObjectHandle> objects) implements KeyEvent {}
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.TokenState.Initialization;
@@ -61,9 +62,8 @@ final class TokenEvolution {
             case TokenEvent.EncryptionsReserved it ->
                 state.withEncryptions(
                         state.encryptions().with(it.key(), it.first() + it.count(), TokenLimits.MAX_COUNTED_KEYS));
-            case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
+            case TokenEvent.KeyEvent it -> keyChanged(state, it);
             case TokenEvent.ObjectsCreated it -> objectsCreated(state, it);
-            case TokenEvent.KeyRotated it -> keyRotated(state, it);
             case TokenEvent.ObjectChanged it ->
                 remember(
                                 state.withObjects(
@@ -72,18 +72,9 @@ final class TokenEvolution {
                                 Result.NOTHING)
                         .restamped();
             case TokenEvent.ObjectDestroyed it ->
-                remember(
-                                state.withObjects(state.objects().minus(it.object()), state.objectCounter())
-                                        .withUsage(state.usage().without(it.object()))
-                                        .withLifecycles(state.lifecycles().without(it.object())),
-                                it.cause(),
-                                Result.NOTHING)
+                remember(without(state, List.of(it.object())), it.cause(), Result.NOTHING)
                         .restamped();
-            case TokenEvent.Duplicated it ->
-                state.withLifecycles(
-                        state.lifecycles().with(state.lifecycles().duplicates().with(it.object(), it.isBackup())));
             case TokenEvent.Restoring it -> TokenRestore.evolve(state, it);
-            case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.UsesReported it ->
                 state.withUsage(state.usage().with(it.report(), state.objects()::containsKey));
             case TokenEvent.SealedAgain it -> sealedAgain(state, it);
@@ -192,17 +183,45 @@ final class TokenEvolution {
         return remember(stored(attributed, it.objects()), it.cause(), new Result.Objects(handles));
     }
 
+    private static TokenState keyChanged(TokenState state, TokenEvent.KeyEvent event) {
+        KeyLifecycles keys = state.lifecycles();
+        TokenState next = switch (event) {
+            case TokenEvent.PartsRecorded it ->
+                state.withLifecycles(keys.with(keys.parts().with(it.parts())));
+            case TokenEvent.PartsDestroyed it -> without(state, it.objects());
+            case TokenEvent.KeyRotated it -> keyRotated(state, it);
+            case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
+            case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
+            case TokenEvent.DeletionScheduled it ->
+                state.withLifecycles(keys.with(keys.versions().withDeletion(it.series(), it.deletion())));
+            case TokenEvent.Duplicated it ->
+                state.withLifecycles(keys.with(keys.duplicates().with(it.object(), it.isBackup())));
+            case TokenEvent.KeyRequestDone it -> remember(state, it.cause(), new Result.Objects(it.objects()));
+        };
+        return event.revoked().isEmpty() ? next : next.restamped();
+    }
+
     private static TokenState keyRotated(TokenState state, TokenEvent.KeyRotated it) {
         List<ObjectHandle> created = it.objects().stream()
                 .map(StoredObject::handle)
                 .filter(handle -> !state.objects().containsKey(handle))
                 .toList();
-        TokenState linked = state.withUsage(it.creator()
+        return stored(state, it.objects())
+                .withUsage(it.creator()
                         .map(by -> state.usage().withCreated(created, by))
                         .orElse(state.usage()))
                 .withLifecycles(
-                        state.lifecycles().with(state.lifecycles().rotations().with(it.versions())));
-        return it.objects().isEmpty() ? linked : stored(linked, it.objects()).restamped();
+                        state.lifecycles().with(state.lifecycles().versions().with(it.versions())));
+    }
+
+    private static TokenState without(TokenState state, List<ObjectHandle> destroyed) {
+        TokenState rest = state;
+        for (ObjectHandle object : destroyed) {
+            rest = rest.withObjects(rest.objects().minus(object), rest.objectCounter())
+                    .withUsage(rest.usage().without(object))
+                    .withLifecycles(rest.lifecycles().without(object));
+        }
+        return rest;
     }
 
     private static TokenState stored(TokenState state, List<StoredObject> written) {

@@ -23,8 +23,13 @@ import java.util.Optional;
 public final class TokenMachine {
     private TokenMachine() {}
 
-    /** Decides {@code command}. The state changes only through the returned events. */
+    /** Decides a command that depends on no attributes. */
     public static Decision<TokenEvent> decide(TokenState state, TokenCommand command) {
+        return decide(state, command, ObjectReader.NONE);
+    }
+
+    /** Decides {@code command}. The state changes only through the returned events. */
+    public static Decision<TokenEvent> decide(TokenState state, TokenCommand command, ObjectReader reader) {
         if (command instanceof TokenCommand.Requested requested) {
             Optional<RecordedResult> earlier = state.resultOf(requested.cause().request());
             if (earlier.isPresent()) {
@@ -85,7 +90,10 @@ public final class TokenMachine {
             case TokenCommand.ConfigureToken it -> TokenManagement.configure(state, it);
             case TokenCommand.ReserveEncryptions it -> EncryptionLedger.reserve(state, it);
             case TokenCommand.FindResult _ -> Decision.unchanged();
-            case TokenCommand.CreateObjects it -> createObjects(state, it);
+            case TokenCommand.CreateObjects it -> createObjects(new TokenKeys(state, reader), it);
+            case TokenCommand.ChangeKey it ->
+                KeyDecisions.decide(new TokenKeys(state, reader), it.command(), it.clock());
+            case TokenCommand.Duplicate it -> KeyStateDecisions.duplicate(state, it.object(), it.isBackup());
             case TokenCommand.ReportUses it -> UsageDecisions.report(state, it.report());
             case TokenCommand.ChangeObject it -> changeObject(state, it);
             case TokenCommand.DestroyObject it -> destroyObject(state, it);
@@ -358,7 +366,8 @@ public final class TokenMachine {
         return new Decision.Accepted<>(events, Result.NOTHING);
     }
 
-    private static Decision<TokenEvent> createObjects(TokenState state, TokenCommand.CreateObjects it) {
+    private static Decision<TokenEvent> createObjects(TokenKeys keys, TokenCommand.CreateObjects it) {
+        TokenState state = keys.state();
         boolean anyPrivate = it.objects().stream().anyMatch(NewObject::isPrivate);
         Optional<Fault> fault = mayWrite(state, it.application(), it.session(), anyPrivate);
         if (fault.isPresent()) {
@@ -370,17 +379,12 @@ public final class TokenMachine {
         if (state.objects().size() + it.objects().size() > TokenLimits.MAX_OBJECTS) {
             return Decision.refused(Fault.DEVICE_MEMORY);
         }
-        List<StoredObject> stored = new ArrayList<>(it.objects().size());
-        List<ObjectHandle> handles = new ArrayList<>(it.objects().size());
-        long counter = state.objectCounter();
-        for (NewObject object : it.objects()) {
-            ObjectHandle handle = ObjectHandle.ofToken(++counter);
-            stored.add(object.withHandle(handle));
-            handles.add(handle);
-        }
-        return Decision.accepted(
-                new TokenEvent.ObjectsCreated(it.cause(), List.copyOf(stored), it.by()),
-                new Result.Objects(List.copyOf(handles)));
+        List<StoredObject> stored = keys.numbered(it.objects());
+        return PartDecisions.completed(
+                keys,
+                it,
+                new TokenEvent.ObjectsCreated(it.cause(), stored, it.by()),
+                new Result.Objects(stored.stream().map(StoredObject::handle).toList()));
     }
 
     private static Decision<TokenEvent> changeObject(TokenState state, TokenCommand.ChangeObject it) {
@@ -422,7 +426,7 @@ public final class TokenMachine {
     }
 
     /** Who may write token objects: a read-write session, and for private objects a logged-in user (PKCS#11 3.2, section 5.6). */
-    private static Optional<Fault> mayWrite(
+    static Optional<Fault> mayWrite(
             TokenState state, ApplicationId application, SessionHandle session, boolean isPrivate) {
         Optional<Fault> fault = needsReadWrite(state, application, session);
         if (fault.isPresent()) {

@@ -1,14 +1,19 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.PartLedger;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationLedger;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UsageLedger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -45,7 +50,8 @@ public record TokenPart(
     }
 
     /** Splits a token without its sessions, PINs and daily statistics. There is at least one part. */
-    public static List<TokenPart> of(TokenState token, Predicate<StoredObject> included) {
+    public static List<TokenPart> of(TokenState whole, Predicate<StoredObject> included) {
+        TokenState token = withoutRecordsOf(whole, included.negate());
         List<TokenPart> parts = new ArrayList<>();
         List<StoredObject> some = new ArrayList<>();
         int bytes = 0;
@@ -77,6 +83,28 @@ public record TokenPart(
         return parts;
     }
 
+    /** No record may name a main part that the backup lacks. */
+    private static TokenState withoutRecordsOf(TokenState token, Predicate<StoredObject> excluded) {
+        PartLedger parts = token.lifecycles().parts();
+        for (StoredObject object : token.objects().values()) {
+            parts = excluded.test(object) ? parts.without(object.handle()) : parts;
+        }
+        return token.withLifecycles(token.lifecycles().with(parts));
+    }
+
+    /** The versions with other handles, and with the deletions of their keys on hold. */
+    private static VersionLedger versions(
+            Collection<VersionRecord> versions, VersionLedger all, UnaryOperator<ObjectHandle> number) {
+        VersionLedger some = VersionLedger.EMPTY.with(
+                versions.stream().map(version -> renumbered(version, number)).toList());
+        for (VersionRecord version : versions) {
+            some = some.withDeletion(
+                    number.apply(version.series()),
+                    all.deletionOf(version.series()).map(it -> it.inEpoch(ScheduledDeletion.HELD)));
+        }
+        return some;
+    }
+
     private static TokenPart select(TokenState token, List<StoredObject> objects, List<ObjectHandle> destroyed) {
         List<ObjectHandle> keys = Stream.concat(objects.stream().map(StoredObject::handle), destroyed.stream())
                 .toList();
@@ -84,9 +112,13 @@ public record TokenPart(
         return new TokenPart(
                 objects,
                 new KeyLifecycles(
+                        PartLedger.EMPTY.with(only(keys, all.parts().records()).values()),
+                        versions(
+                                only(keys, all.versions().versions()).values(),
+                                all.versions(),
+                                UnaryOperator.identity()),
                         new KeyStates(only(keys, all.states().records()), TreePSet.from(destroyed)),
                         new LimitLedger(only(keys, all.limits().keys()), 0),
-                        new RotationLedger(only(keys, all.rotations().versions())),
                         Duplicates.NONE),
                 only(keys, token.usage().totals()),
                 new EncryptionLedger(TreePMap.empty(), token.encryptions().floor()));
@@ -115,14 +147,16 @@ public record TokenPart(
                                 number.apply(it.handle()), it.uid(), it.isPrivate(), it.attributes(), it.material()))
                         .toList(),
                 new KeyLifecycles(
+                        PartLedger.EMPTY.with(lifecycles.parts().records().values().stream()
+                                .map(it -> new PartRecord(
+                                        number.apply(it.part()), number.apply(it.main()), it.isCertificate()))
+                                .toList()),
+                        versions(lifecycles.versions().versions().values(), lifecycles.versions(), number),
                         new KeyStates(
                                 renumbered(states.records(), number),
                                 TreePSet.from(
                                         states.destroyed().stream().map(number).toList())),
                         new LimitLedger(renumbered(lifecycles.limits().keys(), number), 0),
-                        RotationLedger.EMPTY.with(lifecycles.rotations().versions().values().stream()
-                                .map(version -> renumbered(version, number))
-                                .toList()),
                         Duplicates.NONE),
                 renumbered(totals, number),
                 encryptions);
@@ -134,8 +168,8 @@ public record TokenPart(
                 .collect(Collectors.toMap(entry -> number.apply(entry.getKey()), Map.Entry::getValue)));
     }
 
-    private static KeyVersion renumbered(KeyVersion it, UnaryOperator<ObjectHandle> number) {
-        return new KeyVersion(
+    private static VersionRecord renumbered(VersionRecord it, UnaryOperator<ObjectHandle> number) {
+        return new VersionRecord(
                 number.apply(it.key()),
                 number.apply(it.series()),
                 it.number(),
@@ -169,6 +203,8 @@ public record TokenPart(
                         usage.reporters(),
                         usage.sweptDay()))
                 .withLifecycles(new KeyLifecycles(
+                        known.parts().with(lifecycles.parts().records().values()),
+                        known.versions().plus(lifecycles.versions()),
                         new KeyStates(
                                 known.states()
                                         .records()
@@ -181,9 +217,6 @@ public record TokenPart(
                                         .keys()
                                         .plusAll(lifecycles.limits().restored().keys()),
                                 known.limits().epoch()),
-                        known.rotations()
-                                .with(List.copyOf(
-                                        lifecycles.rotations().versions().values())),
                         known.duplicates()));
     }
 }

@@ -3,9 +3,10 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
-import io.craton.hsm.core.rotation.RotationLedger;
 import io.craton.hsm.core.token.TokenState.Initialization;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,8 @@ public final class TokenRestore {
         return next.objects().size() <= TokenLimits.MAX_OBJECTS
                 && keys.states().destroyed().size() <= KeyStates.MAX_DESTROYED
                 && keys.limits().keys().size() <= LimitLedger.MAX_KEYS
-                && keys.rotations().scheduled().count() <= RotationLedger.MAX_SCHEDULES
+                && keys.versions().scheduled().size() <= VersionLedger.MAX_SCHEDULES
+                && keys.versions().deletions().size() <= VersionLedger.MAX_SCHEDULES
                 && part.handles()
                         .allMatch(handle ->
                                 !handle.isSessionObject() && handle.compareTo(after(next.objectCounter())) < 0);

@@ -9,6 +9,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.Unattended.ApplicationPin;
 import io.craton.hsm.core.usage.UsageLedger;
 import java.util.List;

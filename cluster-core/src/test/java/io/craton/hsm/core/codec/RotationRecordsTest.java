@@ -3,8 +3,8 @@ package io.craton.hsm.core.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Golden;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationSchedule;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
@@ -19,7 +19,7 @@ final class RotationRecordsTest {
             Samples.TOKEN_STATE,
             new TokenEvent.KeyRotated(
                     List.of(),
-                    List.of(KeyVersion.first(Samples.OBJECT.handle(), 3)
+                    List.of(VersionRecord.first(Samples.OBJECT.handle(), 3)
                             .with(Optional.of(new RotationSchedule(2_000, 500, true, 3_000)))),
                     Optional.empty()));
 

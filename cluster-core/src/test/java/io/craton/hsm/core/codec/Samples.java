@@ -10,6 +10,12 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.BlockRequest;
@@ -17,8 +23,6 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationSchedule;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
@@ -27,7 +31,6 @@ import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.ContextLogin;
 import io.craton.hsm.core.token.EncryptionLedger;
-import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.RecordedResult;
 import io.craton.hsm.core.token.RestoreStep;
@@ -120,11 +123,11 @@ final class Samples {
                     StateChange.Effect.IMMEDIATE),
             new TokenEvent.KeyRotated(
                     List.of(OBJECT),
-                    List.of(new KeyVersion(
+                    List.of(new VersionRecord(
                             OBJECT.handle(),
                             ObjectHandle.ofToken(1),
                             2,
-                            KeyVersion.Stage.CURRENT,
+                            Key.Stage.CURRENT,
                             1_000,
                             Optional.of(new RotationSchedule(2_000, 500, true, 3_000)))),
                     Optional.of(BY)),
@@ -151,7 +154,12 @@ final class Samples {
                     LimitedKey.UNLIMITED
                             .with(KeyLimits.parse("wrap=1,one-time-keys=32").orElseThrow())
                             .restored(),
-                    true)));
+                    true)),
+            new TokenEvent.PartsRecorded(List.of(new PartRecord(ObjectHandle.ofToken(6), OBJECT.handle(), true)), true),
+            new TokenEvent.PartsDestroyed(List.of(OBJECT.handle(), ObjectHandle.ofToken(6))),
+            new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.of(new ScheduledDeletion(3_000, BY, 2))),
+            new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.empty()),
+            new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())));
 
     static final TokenState TOKEN_STATE = new TokenState(
             SLOT,

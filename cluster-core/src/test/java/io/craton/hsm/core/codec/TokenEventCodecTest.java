@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class TokenEventCodecTest {
@@ -41,7 +42,10 @@ final class TokenEventCodecTest {
     @Test
     void hasASampleOfEveryKindOfEvent() {
         assertThat(Samples.TOKEN_EVENTS.stream().<Class<?>>map(Object::getClass))
-                .containsAll(List.of(TokenEvent.class.getPermittedSubclasses()));
+                .containsAll(List.of(Stream.of(TokenEvent.class.getPermittedSubclasses())
+                        .flatMap(type ->
+                                type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.<Class<?>>of(type))
+                        .toArray(Class<?>[]::new)));
     }
 
     @Test

@@ -13,7 +13,6 @@ import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.rotation.Successor;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;

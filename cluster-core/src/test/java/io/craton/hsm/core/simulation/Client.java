@@ -122,7 +122,7 @@ final class Client {
         switch (result) {
             case Result.Session(SessionHandle session) -> sessions.add(session);
             case Result.Objects(List<ObjectHandle> created) -> world.keys().addAll(created);
-            case Result.Nothing _, Result.TryCounted _, Result.Failed _ -> {}
+            case Result.Nothing _, Result.TryCounted _, Result.Failed _, Result.KeyRefused _ -> {}
         }
     }
 

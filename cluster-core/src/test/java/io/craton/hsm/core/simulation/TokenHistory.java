@@ -84,11 +84,15 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.PinUnlocked _,
                     TokenEvent.UnattendedChanged _,
                     TokenEvent.KeyRotated _,
+                    TokenEvent.PartsRecorded _,
+                    TokenEvent.PartsDestroyed _,
+                    TokenEvent.DeletionScheduled _,
                     TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.SealedAgain _ -> Optional.empty();
             case TokenEvent.ObjectsCreated it -> Optional.of(it.cause());
             case TokenEvent.ObjectChanged it -> Optional.of(it.cause());
+            case TokenEvent.KeyRequestDone it -> Optional.of(it.cause());
             case TokenEvent.ObjectDestroyed it -> Optional.of(it.cause());
         };
     }

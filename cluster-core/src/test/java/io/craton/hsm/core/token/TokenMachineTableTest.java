@@ -9,10 +9,17 @@ import static io.craton.hsm.core.token.TokenBuilder.PUBLIC_OBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Golden;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
@@ -21,6 +28,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -174,7 +182,33 @@ final class TokenMachineTableTest {
         commands.put("DestroyObject(public)", new TokenCommand.DestroyObject(mine, FIRST, PUBLIC_OBJECT));
         commands.put("DestroyObject(private)", new TokenCommand.DestroyObject(mine, FIRST, PRIVATE_OBJECT));
         commands.put("DestroyObject(none)", new TokenCommand.DestroyObject(mine, FIRST, ObjectHandle.ofToken(77)));
+        commands.put("Duplicate", new TokenCommand.Duplicate(PRIVATE_OBJECT, false));
+        Optional<Requester.InSession> session = Optional.of(new Requester.InSession(FIRST, mine));
+        KeyChange suspension = new KeyChange.SetState(KeyState.SUSPENDED, "test", 0);
+        commands.put("ChangeKey(suspend without a session)", changeKey(Optional.empty(), suspension));
+        commands.put("ChangeKey(suspend)", changeKey(session, suspension));
+        commands.put(
+                "ChangeKey(limit)",
+                changeKey(
+                        session,
+                        new KeyChange.SetLimits(new LimitChange.SetLimits(
+                                LimitedOperation.SIGN,
+                                Optional.of(9L),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()))));
+        commands.put("ChangeKey(schedule deletion)", changeKey(session, new KeyChange.ScheduleDeletion(1_000)));
+        commands.put("ChangeKey(cancel deletion)", changeKey(session, new KeyChange.CancelDeletion()));
+        commands.put("ChangeKey(destroy)", changeKey(session, new KeyChange.Destroy(true)));
+        commands.put("ChangeKey(destroy if due)", changeKey(Optional.empty(), new KeyChange.DestroyIfDue()));
         return commands;
+    }
+
+    private static TokenCommand changeKey(Optional<Requester.InSession> session, KeyChange change) {
+        Requester by = new Requester(
+                TokenBuilder.BY.user(), Requester.grantsOf(AccessPolicy.UNRESTRICTED, TokenBuilder.SLOT), session);
+        return new TokenCommand.ChangeKey(
+                new KeyCommand.Apply(by, PRIVATE_OBJECT, change), new KeyClock(1_000, true, 0));
     }
 
     private static TokenCommand change(Cause cause, ObjectHandle object, boolean isPrivate) {
@@ -267,6 +301,7 @@ final class TokenMachineTableTest {
                                 .collect(Collectors.joining(","));
             case Result.TryCounted() -> "counted";
             case Result.Failed(Fault fault) -> "failed " + fault;
+            case Result.KeyRefused(KeyRefusal reason) -> "refused " + reason;
         };
     }
 }

@@ -7,7 +7,6 @@ import io.craton.hsm.actors.admin.NodeFacts;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.Edge;
 import io.craton.hsm.actors.edge.ResealingService;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.message.MinorityPolicy;
@@ -181,10 +180,6 @@ public final class HsmNode implements AutoCloseable {
     /** Usage statistics of this node's sessions, by mechanism and operation. */
     public List<OperationUse> operations() {
         return edge.operations();
-    }
-
-    public RotationService rotation() {
-        return edge.rotation();
     }
 
     /** The counts of key uses on this node. */

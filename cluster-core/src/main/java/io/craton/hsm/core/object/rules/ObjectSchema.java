@@ -221,7 +221,8 @@ public final class ObjectSchema {
     private static ObjectSchema data() {
         return new ObjectSchema(ObjectClass.DATA)
                 .storage()
-                .with(optional(NEVER, EMPTY), AttributeType.APPLICATION, AttributeType.OBJECT_ID, AttributeType.VALUE);
+                .with(optional(NEVER, EMPTY), AttributeType.APPLICATION, AttributeType.OBJECT_ID, AttributeType.VALUE)
+                .with(AttributeType.VENDOR_KEY_VERSION, byToken());
     }
 
     /** Section 4.6.2. */

@@ -10,7 +10,6 @@ import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.AlertLog;
 import io.craton.hsm.ops.alerts.SharedAlerts;
-import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
@@ -88,8 +87,7 @@ public final class AlertMonitor implements AutoCloseable {
             NodeConfiguration configuration,
             NodeAccess node,
             Supplier<Optional<AgreedState<SharedAlerts, AlertEvent>>> state,
-            Supplier<Map<String, Long>> rejectedCalls,
-            OperatorTrail trail) {
+            Supplier<Map<String, Long>> rejectedCalls) {
         long nanos = System.nanoTime();
         this.self = configuration.node().name();
         this.clusterName = configuration.cluster().name();
@@ -104,9 +102,9 @@ public final class AlertMonitor implements AutoCloseable {
                 slot -> node.admin().flatMap(admin -> PinCheck.read(admin, slot)),
                 nanos);
         this.rotations = new RotationScheduler(
-                node::rotation,
-                trail,
-                configuration.audit().keyLabels(),
+                () -> node.hsm()
+                        .flatMap(
+                                hsm -> node.admin().map(admin -> new RotationScheduler.Tokens(hsm, admin::tokenSlots))),
                 task -> Thread.ofPlatform().daemon().name("craton-rotation").start(task),
                 nanos);
         this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);

@@ -1,20 +1,20 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.actors.edge.object.RotationService;
-import io.craton.hsm.actors.edge.object.RotationService.Reply;
-import io.craton.hsm.actors.protocol.TokenReply;
-import io.craton.hsm.actors.view.DueRotation;
-import io.craton.hsm.actors.view.KeySummary;
 import io.craton.hsm.actors.view.TokenSlots;
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationRefusal;
+import io.craton.hsm.core.key.DueKeys;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.ops.alerts.AlertKind;
-import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.route.FaultText;
 import java.time.Duration;
 import java.util.HashSet;
@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -37,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out scheduled rotations, and finds those that are overdue. Every node asks the tokens what is
+ * Carries out scheduled rotations and deletions, and finds those that are overdue. Every node asks the tokens what is
  * due, but only after a token has changed or when something becomes due, so an idle cluster stays idle. One node acts.
  * If several do, the token accepts only the first. Thread-safe.
  */
@@ -57,18 +58,28 @@ public final class RotationScheduler {
     /** The keys that an alert names; it counts the others. */
     private static final int MAX_NAMED = 2;
 
-    private record Job(SlotId slot, ObjectHandle key) {}
+    /**
+     * The tokens of a serving node.
+     *
+     * @param hsm audits the changes, and makes none while the audit log cannot be written
+     * @param slots finds the slots that may hold a token, by a deadline
+     */
+    public record Tokens(HsmService hsm, LongFunction<TokenSlots> slots) {}
+
+    private record Job(SlotId slot, ObjectHandle key, boolean isDeletion) {
+        Job(SlotId slot, DueKeys.Due due) {
+            this(slot, due.key(), due.isDeletion());
+        }
+    }
 
     private record Failure(String reason, long nanos) {}
 
-    private final Supplier<Optional<RotationService>> service;
-    private final OperatorTrail trail;
-    private final boolean auditsLabels;
+    private final Supplier<Optional<Tokens>> service;
     private final Executor executor;
     private final AtomicBoolean isRunning = new AtomicBoolean();
 
     /** A token whose leader is unreachable keeps its entry. */
-    private final Map<SlotId, TokenReply.DueRotations> tokens = new ConcurrentHashMap<>();
+    private final Map<SlotId, DueKeys> tokens = new ConcurrentHashMap<>();
 
     private final Map<Job, Failure> failures = new ConcurrentHashMap<>();
 
@@ -83,15 +94,8 @@ public final class RotationScheduler {
     private OptionalLong waitNanos = OptionalLong.empty();
 
     /** @param executor runs the queries and rotations, which block */
-    public RotationScheduler(
-            Supplier<Optional<RotationService>> service,
-            OperatorTrail trail,
-            boolean auditsLabels,
-            Executor executor,
-            long nanos) {
+    public RotationScheduler(Supplier<Optional<Tokens>> service, Executor executor, long nanos) {
         this.service = service;
-        this.trail = trail;
-        this.auditsLabels = auditsLabels;
         this.executor = executor;
         this.readNanos = nanos - MIN_INTERVAL.toNanos();
     }
@@ -103,7 +107,7 @@ public final class RotationScheduler {
      * @param acts whether this is the node that rotates
      */
     public void poll(long change, boolean acts, long nanos) {
-        Optional<RotationService> present = service.get();
+        Optional<Tokens> present = service.get();
         if (present.isEmpty()) {
             isComplete = false;
             return;
@@ -133,23 +137,23 @@ public final class RotationScheduler {
         });
     }
 
-    private void round(RotationService rotations, boolean acts, long nanos) {
-        TokenSlots slots = rotations.tokenSlots(System.nanoTime() + READ_TIMEOUT.toNanos());
+    private void round(Tokens rotations, boolean acts, long nanos) {
+        TokenSlots slots = rotations.slots().apply(System.nanoTime() + READ_TIMEOUT.toNanos());
         tokens.keySet().retainAll(slots.all());
         List<SlotId> answered = slots.found().stream()
                 .gather(Gatherers.mapConcurrent(
-                        rotations.slots(), slot -> Optional.of(slot).filter(_ -> read(rotations, slot))))
+                        rotations.hsm().slots(), slot -> Optional.of(slot).filter(_ -> read(rotations, slot))))
                 .flatMap(Optional::stream)
                 .toList();
         isComplete = answered.size() == slots.all().size();
         Set<Job> due = new HashSet<>();
         for (SlotId slot : answered) {
-            TokenReply.DueRotations token = Objects.requireNonNull(tokens.get(slot));
-            token.due().forEach(it -> due.add(new Job(slot, it.version().key())));
-            List<DueRotation> possible = token.due().stream()
+            DueKeys token = Objects.requireNonNull(tokens.get(slot));
+            token.due().forEach(it -> due.add(new Job(slot, it)));
+            List<DueKeys.Due> possible = token.due().stream()
                     .filter(it -> acts && it.obstacle().isEmpty())
                     .toList();
-            possible.forEach(it -> attempt(rotations, slot, token.token(), it, nanos));
+            possible.forEach(it -> attempt(rotations, slot, it, nanos));
             if (!possible.isEmpty()) {
                 var _ = read(rotations, slot);
             }
@@ -164,61 +168,39 @@ public final class RotationScheduler {
                 .min();
     }
 
-    private boolean read(RotationService rotations, SlotId slot) {
-        if (rotations.due(slot, System.nanoTime() + READ_TIMEOUT.toNanos())
-                instanceof Reply.Done<TokenReply.DueRotations>(TokenReply.DueRotations token)) {
+    private boolean read(Tokens rotations, SlotId slot) {
+        if (rotations.hsm().ask(call(READ_TIMEOUT), new KeyRequest.ListDue(slot))
+                instanceof Outcome.Done<DueKeys>(DueKeys token)) {
             tokens.put(slot, token);
             return true;
         }
         return false;
     }
 
-    private void attempt(RotationService rotations, SlotId slot, String token, DueRotation due, long nanos) {
-        Job job = new Job(slot, due.version().key());
+    private static Call call(Duration timeout) {
+        return Call.withoutSession(Principal.NODE, System.nanoTime() + timeout.toNanos());
+    }
+
+    private void attempt(Tokens rotations, SlotId slot, DueKeys.Due due, long nanos) {
+        Job job = new Job(slot, due);
         Failure last = failures.get(job);
-        if (last != null && nanos - last.nanos() < RETRY.toNanos() || !trail.isWritable()) {
+        if (last != null && nanos - last.nanos() < RETRY.toNanos()) {
             return;
         }
-
-        long deadline = System.nanoTime() + ROTATION_TIMEOUT.toNanos();
-        Act act = Act.of(
-                        "RotateKey",
-                        Act.detail("slot", slot.value()),
-                        Act.detail("token", token),
-                        Act.detail("key", job.key()))
-                .with(
-                        auditsLabels && !due.label().isEmpty()
-                                ? List.of(Act.detail("key_label", due.label()))
-                                : List.of());
-        switch (rotations.rotateIfDue(slot, job.key(), deadline)) {
-            case Reply.Done<TokenReply.Versions>(TokenReply.Versions after) -> {
-                failures.remove(job);
-                audit(act.with(successor(after.versions().getLast())), AuditEntry.SUCCESS);
-            }
-            case Reply.Refused<TokenReply.Versions>(RotationRefusal reason) -> {
-                // The next login may be short, so it is not missed for a delay.
-                if (reason != RotationRefusal.NO_LOGIN) {
-                    failures.put(job, new Failure(reason.text(), nanos));
-                }
-            }
-            case Reply.Failed<TokenReply.Versions>(Fault fault) -> {
-                failures.put(job, new Failure("The last attempt failed. " + FaultText.of(fault), nanos));
-                // The change may have been made.
-                audit(act, fault.name());
-            }
+        Call call = call(ROTATION_TIMEOUT);
+        KeyRequest.Changing request = due.isDeletion()
+                ? new KeyRequest.Change(KeyScope.of(slot), due.key(), new KeyChange.DestroyIfDue())
+                : new KeyRequest.RotateIfDue(slot, due.key());
+        if (!(rotations.hsm().ask(call, request) instanceof Outcome.Refused<KeyChanged>(Fault fault))) {
+            failures.remove(job);
+            return;
         }
-    }
-
-    private static List<Act.Detail> successor(KeySummary newest) {
-        return List.of(
-                Act.detail("object", newest.key()),
-                Act.detail("version", newest.number()),
-                Act.detail("staged", newest.stage() == KeyVersion.Stage.STAGED));
-    }
-
-    private void audit(Act act, String result) {
-        if (!trail.writeAsNode(act, result)) {
-            LOG.error("cannot write the audit record of {}", act.name());
+        Optional<KeyRefusal> reason = call.rules().keyRefusal();
+        // The next login may be short, so it is not missed for a delay.
+        if (!reason.equals(Optional.of(KeyRefusal.NO_LOGIN))) {
+            String text =
+                    reason.map(KeyRefusal::text).orElseGet(() -> "The last attempt failed. " + FaultText.of(fault));
+            failures.put(job, new Failure(text, nanos));
         }
     }
 
@@ -236,7 +218,7 @@ public final class RotationScheduler {
                         .toList();
     }
 
-    private Finding finding(SlotId slot, TokenReply.DueRotations token) {
+    private Finding finding(SlotId slot, DueKeys token) {
         int others = token.due().size() - MAX_NAMED;
         String named = token.due().stream()
                 .limit(MAX_NAMED)
@@ -249,13 +231,12 @@ public final class RotationScheduler {
     }
 
     /** Alerts go to monitoring systems, so they name handles and not labels. */
-    private String describe(SlotId slot, DueRotation due) {
+    private String describe(SlotId slot, DueKeys.Due due) {
         String reason = due.obstacle()
-                .map(RotationRefusal::text)
-                .or(() -> Optional.ofNullable(
-                                failures.get(new Job(slot, due.version().key())))
-                        .map(Failure::reason))
+                .map(KeyRefusal::text)
+                .or(() -> Optional.ofNullable(failures.get(new Job(slot, due))).map(Failure::reason))
                 .orElse("It is being attempted.");
-        return "Key " + Long.toUnsignedString(due.version().key().value()) + " in slot " + slot.value() + ": " + reason;
+        return "Key " + Long.toUnsignedString(due.key().value()) + " in slot " + slot.value()
+                + (due.isDeletion() ? " is due for deletion: " : ": ") + reason;
     }
 }

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.route;
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.hsm.HsmService;
@@ -101,11 +100,6 @@ public interface NodeAccess {
 
     /** The counts of key uses on this node. */
     default Optional<KeyUseCollector> keyUses() {
-        return Optional.empty();
-    }
-
-    /** Empty while the node starts or rejoins the cluster. */
-    default Optional<RotationService> rotation() {
         return Optional.empty();
     }
 

@@ -2,8 +2,6 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.DrainAnswer;
-import io.craton.hsm.actors.admin.KeyLimitService;
-import io.craton.hsm.actors.admin.KeyStateService;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.admin.MembersAnswer;
 import io.craton.hsm.actors.admin.NewNode;
@@ -57,11 +55,6 @@ public final class FakeAdmin implements AdminService {
     }
 
     @Override
-    public KeyLimitService keyLimits() {
-        return real.keyLimits();
-    }
-
-    @Override
     public KeyStatisticsService keyStatistics() {
         return real.keyStatistics();
     }
@@ -69,11 +62,6 @@ public final class FakeAdmin implements AdminService {
     @Override
     public ClusterTime time() {
         return real.time();
-    }
-
-    @Override
-    public KeyStateService keyStates() {
-        return real.keyStates();
     }
 
     @Override

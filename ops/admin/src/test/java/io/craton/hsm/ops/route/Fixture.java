@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.edge.InMemoryNode;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -120,11 +119,6 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public AlertBoard alerts() {
         return new AlertBoard();
-    }
-
-    @Override
-    public Optional<RotationService> rotation() {
-        return Optional.of(node.rotation());
     }
 
     @Override

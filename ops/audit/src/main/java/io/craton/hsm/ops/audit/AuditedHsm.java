@@ -14,6 +14,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -88,6 +89,18 @@ public final class AuditedHsm extends ForwardingHsm {
             case HsmRequest.GetPublicAttributes r ->
                 query(call, r, () -> inSession("GetAttributeValue", r.session(), object(r.object())));
 
+            case KeyRequest.Changing r -> change(call, r, KeyActs.of(r), done -> KeyActs.result(r, done), _ -> false);
+            case KeyRequest.StatefulSigning r
+            when r.change().isPresent() ->
+                change(
+                        call,
+                        r,
+                        onToken(
+                                "SetStatefulSigning",
+                                r.slot(),
+                                detail("enabled", r.change().get())));
+            case KeyRequest<?> r ->
+                query(call, r, () -> onToken("ReadKeys", r.scope().slot()));
             case HsmRequest.InitToken r -> change(call, r, onToken("InitToken", r.slot()));
             case HsmRequest.InitPin r -> change(call, r, inSession("InitPIN", r.session()));
             case HsmRequest.SetPin r -> change(call, r, inSession("SetPIN", r.session()));

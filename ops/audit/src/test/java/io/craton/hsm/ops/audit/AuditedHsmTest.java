@@ -18,6 +18,8 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
@@ -28,6 +30,10 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -50,8 +56,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +85,12 @@ class AuditedHsmTest {
             HsmRequest.GenerateRandom.class,
             HsmRequest.UpdateOperation.class,
             HsmRequest.PresentReceipts.class,
-            HsmRequest.CancelOperation.class);
+            HsmRequest.CancelOperation.class,
+            KeyRequest.Find.class,
+            KeyRequest.ListPage.class,
+            KeyRequest.ReadState.class,
+            KeyRequest.ReadLimits.class,
+            KeyRequest.ListDue.class);
 
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
     private static final SessionHandle SESSION = SessionHandle.of(new SlotId(3), 1);
@@ -146,7 +159,13 @@ class AuditedHsmTest {
     }
 
     static List<Class<?>> requests() {
-        return List.of(HsmRequest.class.getPermittedSubclasses());
+        return concrete(HsmRequest.class).toList();
+    }
+
+    private static Stream<Class<?>> concrete(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(AuditedHsmTest::concrete)
+                : Stream.of(type);
     }
 
     static List<Method> otherMethods() {
@@ -175,6 +194,11 @@ class AuditedHsmTest {
                 Map.entry(SessionHandle.class, SESSION),
                 Map.entry(ObjectHandle.class, object),
                 Map.entry(Role.class, Role.USER),
+                Map.entry(KeyScope.class, KeyScope.of(SESSION)),
+                Map.entry(KeySelector.class, new KeySelector.Named("web")),
+                Map.entry(KeyChange.class, new KeyChange.Destroy(true)),
+                Map.entry(Staging.class, Staging.NEVER),
+                Map.entry(Optional.class, Optional.of(true)),
                 Map.entry(Mechanism.class, Mechanism.ECDSA),
                 Map.entry(Operation.class, Operation.SIGN),
                 Map.entry(OperationSpec.class, new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, KEY)),
@@ -211,6 +235,7 @@ class AuditedHsmTest {
             case HsmRequest.EncapsulateKey _ -> Outcome.done(new EncapsulatedKey(object, new byte[1]));
             case HsmRequest.CreateObjects _ -> Outcome.done(List.of(object));
             case HsmRequest.DestroyObject _ -> Outcome.OK;
+            case KeyRequest.Changing _ -> Outcome.done(new KeyChanged(Optional.empty(), List.of(object)));
             case HsmRequest.GetAttributes _ -> Outcome.done(List.of());
             default -> Outcome.done(object);
         };

@@ -30,7 +30,9 @@ public record KeyHistory(Handle key, String token, String id, List<String> label
                         .filter(label -> !label.isEmpty())
                         .distinct()
                         .toList(),
-                record.succeeded() && record.operation().equals("DestroyObject"));
+                record.succeeded()
+                        && (record.operation().equals("DestroyObject")
+                                || record.operation().equals("DestroyKey")));
     }
 
     /** There can be millions of session objects with one label, so they are not followed by their handles. */

@@ -31,9 +31,25 @@ final class OcsfEvent {
             "UnwrapKey",
             "DeriveKey",
             "EncapsulateKey",
-            "DecapsulateKey");
-    private static final Set<String> UPDATE = Set.of("InitPIN", "SetPIN", "SetAttributeValue");
-    private static final Set<String> DELETE = Set.of("DestroyObject", "DeleteAuditRecords");
+            "DecapsulateKey",
+            "RotateKey",
+            "AddKeyVersion");
+    private static final Set<String> UPDATE = Set.of(
+            "InitPIN",
+            "SetPIN",
+            "SetAttributeValue",
+            "SetKeyState",
+            "RepeatKeyState",
+            "SetKeyLimits",
+            "RemoveKeyLimits",
+            "CompleteRotation",
+            "SetRotationSchedule",
+            "RemoveRotationSchedule",
+            "ScheduleKeyDeletion",
+            "CancelKeyDeletion",
+            "ReplaceCertificates",
+            "SetStatefulSigning");
+    private static final Set<String> DELETE = Set.of("DestroyObject", "DestroyKey", "DeleteAuditRecords");
 
     /** The OCSF category, class and activity of an event. */
     private record Kind(int category, String categoryName, int type, String typeName, int activity, String name) {

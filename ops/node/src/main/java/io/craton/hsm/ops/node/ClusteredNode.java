@@ -6,7 +6,6 @@ import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.agreed.AgreedState;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
@@ -162,12 +161,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                         .flatMap(parts -> parts.keys().left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised));
         this.clientCertificates = foundation.watchClients(configuration, () -> Optional.ofNullable(serving));
-        this.monitor = new AlertMonitor(
-                configuration,
-                access(),
-                this::sharedAlerts,
-                this::rejectedCalls,
-                foundation.audit().operators());
+        this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, this::rejectedCalls);
         this.backups =
                 NodeBackups.scheduler(configuration, foundation, () -> Optional.ofNullable(serving), groups, monitor);
     }
@@ -418,11 +412,6 @@ public final class ClusteredNode implements NodeAssembly.Running {
                         audit.exports(),
                         ClusteredNode.this::auditTree,
                         audit::problems);
-            }
-
-            @Override
-            public Optional<RotationService> rotation() {
-                return Optional.ofNullable(serving).map(ServingParts::rotation);
             }
 
             @Override

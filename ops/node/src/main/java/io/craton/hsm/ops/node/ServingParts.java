@@ -11,7 +11,6 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.downing.LeaseSetup;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.actors.memory.HeapExchange;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -248,8 +247,10 @@ final class ServingParts implements AutoCloseable {
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,
                     Clock.systemUTC()));
+            HsmService audited = audit.of(node.service());
             new PendingRevocations(
                             admin,
+                            audited,
                             applications,
                             foundation.operatorSettings(),
                             new OperatorRegister(operators, Clock.systemUTC()),
@@ -259,7 +260,7 @@ final class ServingParts implements AutoCloseable {
                     crypto,
                     system,
                     node,
-                    audit.of(node.service()),
+                    audited,
                     admin,
                     agreed,
                     heaps,
@@ -358,10 +359,6 @@ final class ServingParts implements AutoCloseable {
 
     ApplicationService applications() {
         return applications;
-    }
-
-    RotationService rotation() {
-        return node.rotation();
     }
 
     WholeTokens wholeTokens() {

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.access;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -68,6 +69,13 @@ record Requirement(Kind kind, @Nullable SlotId slot, Fault missing) {
             // Refusing to destroy a session object would only make the application leak it.
             case HsmRequest.DestroyObject r ->
                 in(r.session(), r.object().isSessionObject() ? Kind.UNLIMITED : Kind.OPERATION);
+            case KeyRequest<?> r -> {
+                Kind kind = r instanceof KeyRequest.Changing ? Kind.OPERATION : Kind.UNLIMITED;
+                yield r.scope()
+                        .session()
+                        .map(session -> in(session, kind))
+                        .orElseGet(() -> on(r.scope().slot(), kind));
+            }
             case HsmRequest.CreateObject r -> in(r.session(), Kind.OPERATION);
             case HsmRequest.CreateObjects r -> in(r.session(), Kind.OPERATION);
             case HsmRequest.CheckObject r -> in(r.session(), Kind.OPERATION);

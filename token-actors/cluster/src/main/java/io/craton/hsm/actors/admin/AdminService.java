@@ -84,10 +84,6 @@ public interface AdminService {
 
     ClusterTime time();
 
-    KeyStateService keyStates();
-    /** The usage limits of keys. */
-    KeyLimitService keyLimits();
-
     /** Closes any application's session, in the same way. */
     Outcome<Outcome.Unit> evictSession(SessionHandle session, RequestId by, long deadlineNanos);
 

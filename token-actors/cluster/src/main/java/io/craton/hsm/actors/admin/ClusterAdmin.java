@@ -262,18 +262,8 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     }
 
     @Override
-    public KeyStateService keyStates() {
-        return new KeyStateService(tokens);
-    }
-
-    @Override
     public KeyStatisticsService keyStatistics() {
         return new KeyStatisticsService(tokens);
-    }
-
-    @Override
-    public KeyLimitService keyLimits() {
-        return new KeyLimitService(tokens);
     }
 
     @Override

@@ -3,12 +3,12 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.object.KeyEncapsulation;
 import io.craton.hsm.actors.edge.object.KeyPairFactory;
+import io.craton.hsm.actors.edge.object.KeyRequestHandler;
 import io.craton.hsm.actors.edge.object.KeyTransport;
 import io.craton.hsm.actors.edge.object.ObjectFactory;
 import io.craton.hsm.actors.edge.object.ObjectFinder;
 import io.craton.hsm.actors.edge.object.ObjectPlacement;
 import io.craton.hsm.actors.edge.object.ObjectService;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.actors.edge.object.SuccessorFactory;
 import io.craton.hsm.actors.edge.object.TlsKeyDerivation;
 import io.craton.hsm.actors.edge.operation.DataPlane;
@@ -92,7 +92,6 @@ public final class Edge implements AutoCloseable {
     private final OperationMeter meter;
     private final KeyUseCollector keyUses;
     private final ResealingService sealing;
-    private final RotationService rotation;
 
     private Edge(
             TokenClient client,
@@ -106,7 +105,6 @@ public final class Edge implements AutoCloseable {
             HsmService service,
             OperationMeter meter,
             KeyUseCollector keyUses,
-            RotationService rotation,
             ResealingService sealing) {
         this.client = client;
         this.residencies = residencies;
@@ -119,7 +117,6 @@ public final class Edge implements AutoCloseable {
         this.service = service;
         this.meter = meter;
         this.keyUses = keyUses;
-        this.rotation = rotation;
         this.sealing = sealing;
     }
 
@@ -207,6 +204,13 @@ public final class Edge implements AutoCloseable {
                 new TlsKeyDerivation(access, data, factory, transport, custodian),
                 new KeyEncapsulation(access, data, factory, system::keyPolicy),
                 loans,
+                new KeyRequestHandler(
+                        client,
+                        registry,
+                        sessions,
+                        factory,
+                        placement,
+                        new SuccessorFactory(factory, placement, custodian, dispatcher, transit)),
                 memory.requests(),
                 slots,
                 isOperational);
@@ -224,10 +228,6 @@ public final class Edge implements AutoCloseable {
                 new CountingHsm(service, keyUses),
                 meter,
                 keyUses,
-                new RotationService(
-                        client,
-                        new SuccessorFactory(factory, placement, crypto, custodian, dispatcher, transit),
-                        slots),
                 new ResealingService(consensus, client, registry, clusterKey));
     }
 
@@ -251,10 +251,6 @@ public final class Edge implements AutoCloseable {
 
     public TokenClient tokens() {
         return client;
-    }
-
-    public RotationService rotation() {
-        return rotation;
     }
 
     public HsmService service() {

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.edge.object.KeyEncapsulation;
 import io.craton.hsm.actors.edge.object.KeyPairFactory;
+import io.craton.hsm.actors.edge.object.KeyRequestHandler;
 import io.craton.hsm.actors.edge.object.KeyTransport;
 import io.craton.hsm.actors.edge.object.ObjectFactory;
 import io.craton.hsm.actors.edge.object.ObjectFinder;
@@ -20,6 +21,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ApplicationId;
@@ -60,6 +62,7 @@ final class EdgeService implements HsmService {
     private final TlsKeyDerivation tls;
     private final KeyEncapsulation encapsulation;
     private final KeyLoans loans;
+    private final KeyRequestHandler keys;
     private final MemoryBudget requests;
     private final int slots;
     private final BooleanSupplier isOperational;
@@ -80,6 +83,7 @@ final class EdgeService implements HsmService {
             TlsKeyDerivation tls,
             KeyEncapsulation encapsulation,
             KeyLoans loans,
+            KeyRequestHandler keys,
             MemoryBudget requests,
             int slots,
             BooleanSupplier isOperational) {
@@ -98,6 +102,7 @@ final class EdgeService implements HsmService {
         this.tls = tls;
         this.encapsulation = encapsulation;
         this.loans = loans;
+        this.keys = keys;
         this.requests = requests;
         this.slots = slots;
         this.isOperational = isOperational;
@@ -200,6 +205,7 @@ final class EdgeService implements HsmService {
             case HsmRequest.GetPublicAttributes r -> objects.publicAttributes(call, r.session(), r.object());
             case HsmRequest.FindObjects r -> finder.find(call, r.session(), r.wanted(), r.after(), r.limit());
 
+            case KeyRequest<?> r -> keys.execute(call, r);
             case HsmRequest.PresentReceipts r -> objects.restore(call, r.receipts());
             case HsmRequest.GenerateKey r -> factory.generateKey(call, r.session(), r.mechanism(), r.template());
             case HsmRequest.DerivePasswordKey r ->

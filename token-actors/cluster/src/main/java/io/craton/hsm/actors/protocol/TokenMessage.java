@@ -8,11 +8,11 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.limit.BlockRequest;
-import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.token.RotationCommand;
+import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState;
@@ -139,8 +139,9 @@ public sealed interface TokenMessage extends ClusterMessage {
      * Like {@link FindObjects}, without the objects that the application's grants hide.
      *
      * @param grants the text of each grant
+     * @param showsRetired whether to include the certificates of deactivated versions, which applications do not find
      */
-    record FindGranted(FindObjects search, List<String> grants) implements Question {
+    record FindGranted(FindObjects search, List<String> grants, boolean showsRetired) implements Question {
         @Override
         public ActorRef<TokenReply> replyTo() {
             return search.replyTo();
@@ -219,26 +220,11 @@ public sealed interface TokenMessage extends ClusterMessage {
      */
     record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo) implements Asked {}
 
-    record ChangeRotation(RotationCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
+    /** Answered with {@link TokenReply.KeyDone} when no node can use the key as it was before. */
+    record ChangeKey(KeyCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
 
-    /** A question about the versions of keys, or for the inventory. */
-    sealed interface AboutKeys extends Question {}
-
-    /** @param id the CKA_ID of the successor */
-    record PlanSuccessor(ObjectHandle key, boolean isScheduled, Octets id, ActorRef<TokenReply> replyTo)
-            implements AboutKeys {}
-
-    record ListVersions(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutKeys {}
-
-    record ReadDuplicates(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutKeys {}
-
-    /** Announces a copy of a key, or a token backup up to an object. */
-    record Duplicate(ObjectHandle object, boolean isBackup, ActorRef<TokenReply> replyTo) implements Asked {}
-
-    record ListDueRotations(ActorRef<TokenReply> replyTo) implements AboutKeys {}
-
-    /** Requests at most {@code limit} keys, starting after {@code after}. */
-    record ListInventory(ObjectHandle after, int limit, ActorRef<TokenReply> replyTo) implements AboutKeys {}
+    /** Answered with {@link TokenReply.KeysRead}. */
+    record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Question {}
 
     /**
      * Requests a block of AES-GCM encryptions.
@@ -246,15 +232,6 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param key the fingerprint of the key's value
      */
     record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Asked {}
-
-    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#change}. */
-    record ChangeKeyState(ObjectHandle key, StateChange change, long liftsMillis, ActorRef<TokenReply> replyTo)
-            implements Asked {}
-
-    /** See {@link io.craton.hsm.core.token.KeyStateDecisions#repeat}. */
-    record RepeatKeyState(ObjectHandle key, StateChange change, ActorRef<TokenReply> replyTo) implements Asked {}
-
-    record ReadKeyState(ObjectHandle key, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** Requests a lease and the recorded state of a key, which need not exist any more. */
     record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
@@ -274,9 +251,6 @@ public sealed interface TokenMessage extends ClusterMessage {
 
     /** Requests the counters, including all uses that reachable nodes have completed before. */
     record ReadLimits(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutLimits {}
-
-    /** An operator changes limits. Answered when no node can use the former limits. */
-    record ChangeLimits(ObjectHandle key, LimitChange change, ActorRef<TokenReply> replyTo) implements AboutLimits {}
 
     /** Reads whether stateful keys may sign, after an operator's change if there is one. */
     record StatefulSigning(Optional<Boolean> change, ActorRef<TokenReply> replyTo) implements AboutLimits {}

@@ -2,8 +2,6 @@ package io.craton.hsm.actors.protocol;
 
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.DueRotation;
-import io.craton.hsm.actors.view.KeySummary;
 import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -16,13 +14,13 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lease.SearchGrant;
-import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.rotation.RotationRefusal;
-import io.craton.hsm.core.rotation.Successor;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.usage.KeyStatistics;
@@ -46,7 +44,7 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record Viewed(TokenView view) implements TokenReply {}
 
-    /** A page of handles in ascending order. A page shorter than requested is the last. */
+    /** A page of handles, ordered as in {@code FoundObjects}. A page shorter than requested is the last. */
     record Found(List<ObjectHandle> objects) implements TokenReply {}
 
     /** Like {@link Found}, with the terms on which the node may use and cache the handles. */
@@ -62,6 +60,7 @@ public sealed interface TokenReply extends ClusterMessage {
      *
      * @param granted whether a lease comes with it; without one it may be used only under a lease of this term and stamp
      * @param material sealed under the cluster key, bound to the object's uid
+     * @param holders the keys whose grants also cover it, if it is a public key or certificate
      * @param login of the application that asked
      */
     record LeasedObject(
@@ -70,6 +69,7 @@ public sealed interface TokenReply extends ClusterMessage {
             Octets uid,
             Attributes attributes,
             Optional<SealedMaterial> material,
+            List<ObjectHandle> holders,
             Optional<Role> login,
             long term,
             long stamp)
@@ -79,8 +79,6 @@ public sealed interface TokenReply extends ClusterMessage {
     record LeasedKeyState(ObjectHandle key, KeyValidity validity, boolean isLimited, long term, long stamp)
             implements TokenReply {}
 
-    record KeyStateRead(KeyStatus status) implements TokenReply {}
-
     record Described(TokenDescription token) implements TokenReply {}
 
     /** In the order of the request. */
@@ -88,18 +86,11 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record Busiest(TokenUsage usage) implements TokenReply {}
 
-    record RotationRefused(RotationRefusal reason) implements TokenReply {}
+    record KeyRefused(KeyRefusal reason) implements TokenReply {}
 
-    record Planned(Successor plan) implements TokenReply {}
+    record KeyDone(KeyChanged change) implements TokenReply {}
 
-    /** The versions of a key, oldest first. */
-    record Versions(List<KeySummary> versions) implements TokenReply {}
-
-    /** @param nextInMillis the time until something else is due; empty if nothing is planned */
-    record DueRotations(String token, List<DueRotation> due, Optional<Long> nextInMillis) implements TokenReply {}
-
-    /** Paged like {@link Objects}. */
-    record Inventory(String token, List<KeySummary> keys, ObjectHandle reached, boolean isLast) implements TokenReply {}
+    record KeysRead(KeyQuestion.Answer answer) implements TokenReply {}
 
     record Inspected(TokenDetails token) implements TokenReply {}
 
@@ -143,7 +134,4 @@ public sealed interface TokenReply extends ClusterMessage {
 
     /** @param grant identifies the grant when the lease is released */
     record Renewed(long term, long stamp, long grant) implements TokenReply {}
-
-    /** See {@link io.craton.hsm.core.lifecycle.Duplicates}. */
-    record DuplicatesRead(boolean hasCopies, Optional<ObjectHandle> backedUpTo) implements TokenReply {}
 }

@@ -87,7 +87,6 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.PinTryCounted _,
                     TokenEvent.PinTryFailed _,
                     TokenEvent.PinProved _,
-                    TokenEvent.KeyRotated _,
                     TokenEvent.LoggedIn _,
                     TokenEvent.LoggedOut _,
                     TokenEvent.LoggedInForUse _,
@@ -100,10 +99,8 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.ObjectChanged _,
                     TokenEvent.ObjectDestroyed _,
                     TokenEvent.EncryptionsReserved _,
-                    TokenEvent.KeyStatesChanged _,
                     TokenEvent.Restoring _,
-                    TokenEvent.LimitsChanged _,
-                    TokenEvent.Duplicated _,
+                    TokenEvent.KeyEvent _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> List.of();
         };

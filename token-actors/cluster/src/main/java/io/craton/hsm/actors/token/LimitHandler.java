@@ -6,10 +6,10 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
-import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
@@ -48,7 +48,6 @@ final class LimitHandler {
     private final LimitDecisions decisions;
     private final ObjectVault vault;
     private final ReadHandler reads;
-    private final Revocations revocations;
     private final BlockRecalls recalls;
     private final Writer writer;
 
@@ -59,13 +58,11 @@ final class LimitHandler {
             ActorContext<TokenMessage> context,
             ObjectVault vault,
             ReadHandler reads,
-            Revocations revocations,
             Writer writer) {
         this.time = environment.time();
         this.decisions = new LimitDecisions(environment.consensus().epoch(group));
         this.vault = vault;
         this.reads = reads;
-        this.revocations = revocations;
         this.recalls = new BlockRecalls(environment, slot, context);
         this.writer = writer;
     }
@@ -100,12 +97,6 @@ final class LimitHandler {
                         state,
                         recalls.recall(state, it.key(), List.of(LimitedOperation.values())),
                         _ -> reads.whileLeading(now -> it.replyTo().tell(status(now, it.key()))));
-            // A repeated change writes nothing, but must wait for the revocation of its first attempt.
-            case TokenMessage.ChangeLimits it ->
-                writer.enqueue(
-                        now -> decisions.change(now, it.key(), it.change(), today()),
-                        (now, decided) -> revocations.whenSettled(
-                                now.stamp(), () -> it.replyTo().tell(TokenActor.replyOf(decided.decision()))));
         }
     }
 
@@ -126,9 +117,6 @@ final class LimitHandler {
             case TokenMessage.ReserveUses it ->
                 hasDailyLimit(state, it.request().key());
             case TokenMessage.ReadLimits it -> hasDailyLimit(state, it.key());
-            case TokenMessage.ChangeLimits it ->
-                it.change() instanceof LimitChange.SetLimits set
-                        && set.usedToday().isPresent();
             case TokenMessage.TakeIndex _, TokenMessage.StatefulSigning _ -> false;
         };
     }
@@ -206,8 +194,7 @@ final class LimitHandler {
                 : decisions.withLimits(state, new Decision.Accepted<>(stored, result), limits);
     }
 
-    /** Without an agreed time, a day long past, so that no counter begins a new day. */
     private int today() {
-        return time.isAgreed() ? (int) (time.millis() / DAY_MILLIS) : 0;
+        return KeyClock.of(time, decisions.epoch()).today();
     }
 }

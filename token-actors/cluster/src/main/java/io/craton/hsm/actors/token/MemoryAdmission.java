@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
@@ -121,6 +122,8 @@ final class MemoryAdmission {
             written(event).forEach(object -> changed.add(object.handle()));
             if (event instanceof TokenEvent.ObjectDestroyed it) {
                 changed.add(it.object());
+            } else if (event instanceof TokenEvent.KeyEvent it) {
+                changed.addAll(it.destroyed());
             } else if (dropsAllObjects(event)) {
                 changed.addAll(before.objects().keySet());
             }
@@ -139,7 +142,7 @@ final class MemoryAdmission {
         return switch (event) {
             case TokenEvent.ObjectsCreated it -> it.objects();
             case TokenEvent.ObjectChanged it -> List.of(it.object());
-            case TokenEvent.KeyRotated it -> it.objects();
+            case TokenEvent.KeyEvent it -> it.written();
             case TokenEvent.SealedAgain it -> it.objects();
             case TokenEvent.Restoring(var _, RestoreStep.Add it) -> it.part().objects();
             case TokenEvent other -> List.of();
@@ -154,15 +157,16 @@ final class MemoryAdmission {
     /** Whether a message is too large to join this many waiting changes. Its sender may have stopped waiting. */
     static boolean overloads(TokenMessage message, int waiting) {
         long bytes = switch (message) {
-            case TokenMessage.Change(TokenCommand.CreateObjects it, var _) -> bytesOf(it);
+            case TokenMessage.Change(TokenCommand.CreateObjects it, var _) -> bytesOf(it.objects());
+            case TokenMessage.ChangeKey it -> bytesOf(it.command().objects());
             case TokenMessage.ChangeAttributes it -> Footprint.bytesOf(it.changes());
             case TokenMessage other -> 0;
         };
         return bytes * waiting > BACKLOG_BYTES;
     }
 
-    private static long bytesOf(TokenCommand.CreateObjects creation) {
-        return creation.objects().stream()
+    private static long bytesOf(List<NewObject> objects) {
+        return objects.stream()
                 .mapToLong(object -> object.withHandle(ObjectHandle.ofToken(1)).bytes())
                 .sum();
     }

@@ -6,12 +6,15 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
-import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenKeys;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.crypto.custody.KeyMaterial;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,7 @@ final class ObjectVault implements AutoCloseable {
     private final LoginKeys loginKeys;
     private final Map<ObjectHandle, Opened> opened = new HashMap<>();
     private final ObjectIndex index = new ObjectIndex();
+    private final PublicKeyIndex publicKeys = new PublicKeyIndex();
     private boolean publicIndexed;
     private boolean privateIndexed;
     private @Nullable DataKey dataKey;
@@ -67,15 +72,7 @@ final class ObjectVault implements AutoCloseable {
         return Optional.ofNullable(dataKey);
     }
 
-    /** Reseals new objects from their transit form for storage. */
-    TokenCommand.CreateObjects reseal(TokenCommand.CreateObjects arrived, TokenState state) {
-        return new TokenCommand.CreateObjects(
-                arrived.cause(),
-                arrived.session(),
-                arrived.objects().stream().map(object -> reseal(object, state)).toList(),
-                arrived.by());
-    }
-
+    /** Reseals a new object from its transit form for storage. */
     NewObject reseal(NewObject arrived, TokenState state) {
         if (arrived.isPrivate() && dataKey(state).isEmpty()) {
             return arrived;
@@ -108,6 +105,7 @@ final class ObjectVault implements AutoCloseable {
             forget(object.handle());
             opened.put(object.handle(), new Opened(object, read.get()));
             index.add(object.handle(), read.get());
+            publicKeys.add(object.handle(), read.get());
         }
         return read;
     }
@@ -132,33 +130,77 @@ final class ObjectVault implements AutoCloseable {
         Opened known = opened.remove(handle);
         if (known != null) {
             index.remove(handle, known.attributes());
+            publicKeys.remove(handle, known.attributes());
         }
     }
 
-    /**
-     * The readable objects that can match {@code wanted}, or empty if no index applies. The first call opens every
-     * object.
-     */
+    /** The readable objects that can match {@code wanted}, or empty if no index applies. */
     Optional<NavigableSet<ObjectHandle>> candidates(Attributes wanted, TokenState state) {
-        follow(state);
         if (!ObjectIndex.helpsWith(wanted)) {
             return Optional.empty();
         }
+        indexAll(state);
+        return Optional.of(index.candidates(wanted));
+    }
+
+    /** Opens every object the first time in a term, and the first time after the token got its data key. */
+    private void indexAll(TokenState state) {
+        follow(state);
         if (!publicIndexed || dataKey != null && !privateIndexed) {
             state.objects().values().forEach(object -> attributes(object, state));
             publicIndexed = true;
             privateIndexed = dataKey != null;
         }
-        return Optional.of(index.candidates(wanted));
     }
 
-    /** Updates the cache with the persisted events that led to {@code state}. */
+    /** The keys of the token in this state. */
+    TokenKeys keys(TokenState state) {
+        return new TokenKeys(state, new Reader(state));
+    }
+
+    private final class Reader implements ObjectReader {
+        private final TokenState state;
+
+        Reader(TokenState state) {
+            this.state = state;
+        }
+
+        @Override
+        public Optional<Attributes> read(StoredObject object) {
+            return peek(object, state);
+        }
+
+        @Override
+        public Stream<ObjectHandle> candidates(AttributeType type, Octets value) {
+            indexAll(state);
+            return index.candidates(Attributes.builder().put(type, value).build()).stream();
+        }
+
+        @Override
+        public Stream<ObjectHandle> candidates(ObjectClass objectClass, Octets publicKeyInfo) {
+            indexAll(state);
+            return publicKeys.candidates(objectClass, publicKeyInfo);
+        }
+
+        @Override
+        public StoredObject withAttributes(StoredObject object, Attributes attributes) {
+            return ObjectVault.this.withAttributes(object, attributes, state);
+        }
+    }
+
+    /**
+     * Updates the cache with the events that led to {@code state}. Call it before they are written, so that the next
+     * decision of the same write finds them. The actor answers nothing until then, and stops if the write fails.
+     */
     void happened(List<TokenEvent> events, TokenState state) {
         for (TokenEvent event : events) {
             switch (event) {
                 case TokenEvent.ObjectsCreated it -> it.objects().forEach(object -> reopen(object.handle(), state));
                 case TokenEvent.ObjectChanged it -> reopen(it.object().handle(), state);
-                case TokenEvent.KeyRotated it -> it.objects().forEach(object -> reopen(object.handle(), state));
+                case TokenEvent.KeyEvent it -> {
+                    it.written().forEach(object -> reopen(object.handle(), state));
+                    it.destroyed().forEach(this::forget);
+                }
                 case TokenEvent.ObjectDestroyed it -> forget(it.object());
                 // The data key of a token that is attended again must not wait for the next read.
                 case TokenEvent.UnattendedChanged _ -> follow(state);
@@ -182,9 +224,6 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.ApplicationEvicted _,
                         TokenEvent.SessionEvicted _,
                         TokenEvent.EncryptionsReserved _,
-                        TokenEvent.KeyStatesChanged _,
-                        TokenEvent.LimitsChanged _,
-                        TokenEvent.Duplicated _,
                         TokenEvent.UsesReported _,
                         TokenEvent.SealedAgain _ -> {
                     // No object changes. Access to private objects is checked when they are read.

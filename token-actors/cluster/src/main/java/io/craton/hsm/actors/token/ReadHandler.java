@@ -6,10 +6,12 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.lease.Revocation;
+import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,10 +63,10 @@ final class ReadHandler {
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),
                         now -> paced(it.application(), it.replyTo(), () -> reader.find(now, it)));
-            case TokenMessage.FindGranted(TokenMessage.FindObjects it, List<String> grants) ->
+            case TokenMessage.FindGranted it ->
                 whenGone(
-                        taken -> taken.isShownBySearch(it.application()),
-                        now -> paced(it.application(), it.replyTo(), () -> reader.findGranted(now, it, grants)));
+                        taken -> taken.isShownBySearch(it.search().application()),
+                        now -> paced(it.search().application(), it.replyTo(), () -> reader.findGranted(now, it)));
             case TokenMessage.LeaseSearch it -> search(state, it);
             case TokenMessage.ReadSession it ->
                 whenGone(
@@ -72,8 +74,7 @@ final class ReadHandler {
                         now -> it.replyTo().tell(reader.session(now, it)));
             case TokenMessage.LeaseObject it -> lease(state, it);
             case TokenMessage.LeaseKeyState it -> lease(it);
-            case TokenMessage.ReadKeyState it ->
-                whenGone(taken -> taken.concerns(it.key()), now -> it.replyTo().tell(reader.keyState(now, it.key())));
+            case TokenMessage.AskAboutKeys it -> keys(it);
             case TokenMessage.LendKey it ->
                 whenGone(
                         taken -> taken.isShownTo(it.application(), it.key()),
@@ -85,7 +86,6 @@ final class ReadHandler {
                 whenGone(
                         taken -> taken.isShownBySearch(it.application()),
                         now -> it.replyTo().tell(administration.answer(now, it)));
-            case TokenMessage.AboutKeys it -> whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
             case TokenMessage.Administrative it ->
                 whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
         }
@@ -111,6 +111,17 @@ final class ReadHandler {
                 }
             });
         }
+    }
+
+    private void keys(TokenMessage.AskAboutKeys it) {
+        Optional<ApplicationId> application = it.by().session().map(Requester.InSession::application);
+        whenGone(
+                taken -> it.query() instanceof KeyQuestion.ReadState(ObjectHandle key)
+                        ? taken.concerns(key)
+                        : application.filter(taken::isShownBySearch).isPresent(),
+                now -> application.ifPresentOrElse(
+                        asking -> paced(asking, it.replyTo(), () -> reader.keys(now, it)),
+                        () -> it.replyTo().tell(reader.keys(now, it))));
     }
 
     private void lease(TokenMessage.LeaseKeyState it) {
@@ -153,7 +164,7 @@ final class ReadHandler {
                 new TokenMessage.FindObjects(
                         it.application(), it.session(), it.wanted(), FoundObjects.START, it.limit(), it.replyTo()));
         return reply instanceof TokenReply.Found found && searches.mayGrant()
-                ? searches.grant(it, found.objects(), isConfirmed)
+                ? searches.grant(it, found.objects(), isConfirmed, () -> reader.expires(state, found.objects()))
                 : reply;
     }
 

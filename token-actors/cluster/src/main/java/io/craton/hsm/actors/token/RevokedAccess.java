@@ -3,7 +3,6 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lease.Revocation;
-import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
@@ -24,6 +23,7 @@ final class RevokedAccess {
         return switch (command) {
             case TokenCommand.DestroyObject _,
                     TokenCommand.ChangeObject _,
+                    TokenCommand.ChangeKey _,
                     TokenCommand.LogOut _,
                     TokenCommand.CloseSession _,
                     TokenCommand.CloseParkedSession _,
@@ -52,6 +52,7 @@ final class RevokedAccess {
                     TokenCommand.ReserveEncryptions _,
                     TokenCommand.FindResult _,
                     TokenCommand.ReportUses _,
+                    TokenCommand.Duplicate _,
                     TokenCommand.CreateObjects _ -> false;
         };
     }
@@ -68,14 +69,7 @@ final class RevokedAccess {
                 fromStamp = Revocation.NO_STAMP;
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());
-            case TokenEvent.KeyStatesChanged it -> objects.addAll(it.keys());
-            case TokenEvent.LimitsChanged it -> {
-                if (it.change() instanceof LimitEvent.KeyUpdated updated) {
-                    objects.add(updated.handle());
-                }
-            }
-
-            case TokenEvent.KeyRotated it -> it.objects().forEach(object -> objects.add(object.handle()));
+            case TokenEvent.KeyEvent it -> objects.addAll(it.revoked());
             case TokenEvent.LoggedIn it -> applications.add(it.cause().request().application());
             case TokenEvent.LockedOut it -> out(it.cause().request().application());
             case TokenEvent.LoggedOut it -> out(it.cause().request().application());
@@ -103,7 +97,6 @@ final class RevokedAccess {
                     TokenEvent.ApplicationAttached _,
                     TokenEvent.ObjectsCreated _,
                     TokenEvent.EncryptionsReserved _,
-                    TokenEvent.Duplicated _,
                     TokenEvent.UsesReported _,
                     TokenEvent.SealedAgain _ -> {
                 // These revoke nothing, but lease holders still get the new stamp.

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -58,10 +59,13 @@ final class SearchLeases {
         return ledger.mayGrant();
     }
 
-    /** The reply to a search that found {@code objects} in the current state. Only a complete result is cached. */
-    TokenReply grant(TokenMessage.LeaseSearch it, List<ObjectHandle> objects, boolean isConfirmed) {
-        boolean isCached =
-                it.wantsToCache() && objects.size() < it.limit() && objects.size() <= SearchCache.MAX_OBJECTS;
+    /** The reply to a search that found {@code objects} in the current state. Only a complete result that does not expire is cached. */
+    TokenReply grant(
+            TokenMessage.LeaseSearch it, List<ObjectHandle> objects, boolean isConfirmed, BooleanSupplier expires) {
+        boolean isCached = it.wantsToCache()
+                && objects.size() < it.limit()
+                && objects.size() <= SearchCache.MAX_OBJECTS
+                && !expires.getAsBoolean();
         List<Long> topics = isCached ? SearchTopics.ofSearch(it.application(), it.wanted()) : List.of();
         boolean hasRoom = charge.tryResize((long) (ledger.topics() + topics.size()) * TOPIC_BYTES);
         return new TokenReply.LeasedSearch(

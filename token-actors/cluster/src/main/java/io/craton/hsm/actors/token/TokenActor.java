@@ -12,9 +12,10 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.KeyStateDecisions;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
@@ -142,17 +143,19 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 environment.pinIterations(),
                 vault,
                 new PinHost());
-        this.reader = new TokenReader(term, vault, revocations, environment.keyPolicy());
+        long epoch = environment.consensus().epoch(group);
+        this.reader = new TokenReader(
+                term, vault, revocations, environment.keyPolicy(), () -> KeyClock.of(environment.time(), epoch));
         this.reads = new ReadHandler(
                 context,
                 environment.consensus(),
                 group,
                 term,
                 reader,
-                new TokenAdministration(vault, reader, pins.backOff(), environment.time()),
+                new TokenAdministration(vault, reader, pins.backOff()),
                 revocations,
                 searches);
-        this.limits = new LimitHandler(environment, slot, group, context, vault, reads, revocations, this::enqueue);
+        this.limits = new LimitHandler(environment, slot, group, context, vault, reads, this::enqueue);
         this.budgets = environment.memory().ofTokens(group, term);
         this.orphans = new Orphans(sinceNanos);
         this.resealer = new Resealer(environment.clusterKey());
@@ -281,24 +284,15 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 enqueue(now -> reader.changed(now, it, environment.time().millis()), answering(true, it.replyTo()));
             case TokenMessage.RestoreToken it ->
                 enqueue(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
-            case TokenMessage.ChangeKeyState it ->
-                changeKeyState(states -> states.change(it.key(), it.change(), it.liftsMillis()), it.replyTo());
-            case TokenMessage.RepeatKeyState it ->
-                changeKeyState(states -> states.repeat(it.key(), it.change()), it.replyTo());
-            case TokenMessage.Duplicate it ->
-                enqueue(
-                        now -> KeyStateDecisions.duplicate(now, it.object(), it.isBackup()),
-                        answering(false, it.replyTo()));
+            case TokenMessage.ChangeKey it
+            when MemoryAdmission.overloads(it, pending.size())
+                    || (it.command().needsTime() && !environment.time().isAgreed()) -> reads.askAgain(it.replyTo());
+            case TokenMessage.ChangeKey it -> changeKey(it);
             case TokenMessage.ReserveEncryptions it ->
                 enqueue(
                         new TokenCommand.ReserveEncryptions(it.key(), TokenLimits.MAX_ENCRYPTIONS),
                         (now, decided) -> it.replyTo().tell(reader.reserved(now, decided.decision())));
             case TokenMessage.AboutLimits it -> limits.handle(state, it);
-            case TokenMessage.ChangeRotation it when !environment.time().isAgreed() -> reads.askAgain(it.replyTo());
-            case TokenMessage.ChangeRotation it -> {
-                RotationChange change = new RotationChange(it, vault, environment.time());
-                enqueue(change::decide, (now, decided) -> whenSafe(now, true, change.reply(now, decided.decision())));
-            }
             case TokenMessage.AttachSession it -> attach(it);
             case TokenMessage.AttachApplication it -> reads.whileLeading(now -> attach(now, it));
             case TokenMessage.Question it -> {
@@ -329,11 +323,11 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     /** Even a change that is already recorded is answered only when no lease holder can ignore it. */
-    private void changeKeyState(
-            Function<KeyStateDecisions, Decision<TokenEvent>> decide, ActorRef<TokenReply> replyTo) {
-        enqueue(
-                now -> decide.apply(reader.keyStates(now)),
-                (now, decided) -> whenSafe(now, true, () -> replyTo.tell(replyOf(decided.decision()))));
+    private void changeKey(TokenMessage.ChangeKey it) {
+        enqueue(new TokenCommand.ChangeKey(it.command(), reader.clock()), (now, decided) -> {
+            TokenReply reply = reader.keyChanged(now, it.command(), decided.decision());
+            whenSafe(now, true, () -> it.replyTo().tell(reply));
+        });
     }
 
     /** Reseals one batch, and messages itself until nothing is left. */
@@ -367,7 +361,12 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     /** Queues a change for the next write. */
     private void enqueue(TokenCommand command, BiConsumer<TokenState, Decided> next) {
-        enqueue(state -> TokenMachine.decide(state, sealedForStorage(command, state)), next);
+        enqueue(
+                state -> TokenMachine.decide(
+                        state,
+                        sealedForStorage(command, state),
+                        vault.keys(state).reader()),
+                next);
     }
 
     private void enqueue(Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenState, Decided> next) {
@@ -402,6 +401,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                     folded = after;
                 }
                 events.addAll(happened);
+                vault.happened(happened, folded);
             }
             Decided decided = new Decided(decision, revoked);
             continuations.add(now -> next.next().accept(now, decided));
@@ -435,7 +435,6 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         return Effect().persist(events).thenRun(now -> {
             environment.directory().settled(now, term);
             searches.written();
-            vault.happened(events, now);
             pins.happened(now);
             Evictions.announce(events, slot, environment);
             revokedAccess.taken().ifPresent(revocations::announce);
@@ -450,7 +449,12 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     private TokenCommand sealedForStorage(TokenCommand command, TokenState state) {
-        return command instanceof TokenCommand.CreateObjects it ? vault.reseal(it, state) : command;
+        return switch (command) {
+            case TokenCommand.CreateObjects it -> it.resealed(object -> vault.reseal(object, state));
+            case TokenCommand.ChangeKey it ->
+                new TokenCommand.ChangeKey(it.command().resealed(object -> vault.reseal(object, state)), it.clock());
+            case TokenCommand other -> other;
+        };
     }
 
     /**
@@ -499,9 +503,11 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     static TokenReply replyOf(Result result) {
-        return result instanceof Result.Failed(Fault fault)
-                ? new TokenReply.Refusal(fault)
-                : new TokenReply.Answer(result);
+        return switch (result) {
+            case Result.Failed(Fault fault) -> new TokenReply.Refusal(fault);
+            case Result.KeyRefused(KeyRefusal reason) -> new TokenReply.KeyRefused(reason);
+            case Result other -> new TokenReply.Answer(other);
+        };
     }
 
     private void detachOrphans(TokenState state) {

@@ -21,7 +21,6 @@ import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
@@ -50,7 +49,7 @@ final class TokenAdministration {
     static final int MAX_PAGE = 1_000;
 
     /** Maximum objects scanned per reply, so that a search with few matches does not block the token. */
-    static final int MAX_SCANNED = 4_096;
+    private static final int MAX_SCANNED = 4_096;
 
     /**
      * Maximum bytes of labels, IDs and public keys per reply. With the other attributes, the reply stays below the message limit.
@@ -91,10 +90,8 @@ final class TokenAdministration {
     private final ObjectVault vault;
     private final TokenReader reader;
     private final PinBackOff backOff;
-    private final ClusterTime time;
 
-    TokenAdministration(ObjectVault vault, TokenReader reader, PinBackOff backOff, ClusterTime time) {
-        this.time = time;
+    TokenAdministration(ObjectVault vault, TokenReader reader, PinBackOff backOff) {
         this.backOff = backOff;
         this.vault = vault;
         this.reader = reader;
@@ -113,12 +110,7 @@ final class TokenAdministration {
         };
     }
 
-    TokenReply answer(TokenState current, TokenMessage.AboutKeys question) {
-        TokenState state = shown(current);
-        return KeyQuestions.answer(new TokenKeys(vault, state, time), question);
-    }
-
-    /** The objects of an unfinished restore must not be counted, listed or rotated. */
+    /** The objects of an unfinished restore must not be counted or listed. */
     private static TokenState shown(TokenState state) {
         return state.identity().isPresent() ? state : TokenState.blank(state.slot());
     }

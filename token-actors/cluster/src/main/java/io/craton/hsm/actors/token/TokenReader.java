@@ -3,9 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.access.AccessPolicy;
-import io.craton.hsm.core.access.Grant;
-import io.craton.hsm.core.access.Rates;
-import io.craton.hsm.core.access.RelatedObjects;
+import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.FoundObjects;
@@ -16,28 +14,36 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.EncryptionLedger;
-import io.craton.hsm.core.token.KeyStateDecisions;
+import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.KeyViews;
 import io.craton.hsm.core.token.PinRecord;
+import io.craton.hsm.core.token.Requester;
+import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenKeys;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -55,12 +61,19 @@ final class TokenReader {
     private final ObjectVault vault;
     private final Revocations revocations;
     private final Supplier<KeyPolicy> keyPolicy;
+    private final Supplier<KeyClock> clock;
 
-    TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyPolicy> keyPolicy) {
+    TokenReader(
+            long term,
+            ObjectVault vault,
+            Revocations revocations,
+            Supplier<KeyPolicy> keyPolicy,
+            Supplier<KeyClock> clock) {
         this.term = term;
         this.vault = vault;
         this.revocations = revocations;
         this.keyPolicy = keyPolicy;
+        this.clock = clock;
     }
 
     TokenReply view(TokenState state, Optional<ApplicationId> application) {
@@ -170,46 +183,65 @@ final class TokenReader {
     }
 
     TokenReply find(TokenState state, TokenMessage.FindObjects it) {
-        return find(state, it, _ -> true);
+        return find(state, it, false, _ -> true);
     }
 
-    /** @param grants the text of each grant of the application */
-    TokenReply findGranted(TokenState state, TokenMessage.FindObjects it, List<String> grants) {
-        AccessPolicy policy;
-        try {
-            policy = new AccessPolicy(grants.stream().map(Grant::parse).toList(), Rates.UNLIMITED);
-        } catch (IllegalArgumentException e) {
-            return new TokenReply.Refusal(Fault.ARGUMENTS_BAD);
-        }
-        Function<Attributes, Stream<Attributes>> search = wanted ->
-                matching(state, it.application(), wanted, FoundObjects.START).map(Match::attributes);
-        return find(state, it, object -> RelatedObjects.isVisible(policy, state.slot(), object, search));
+    TokenReply findGranted(TokenState state, TokenMessage.FindGranted it) {
+        AccessPolicy policy = Requester.policyOf(it.grants());
+        TokenKeys keys = vault.keys(state);
+        return find(
+                state,
+                it.search(),
+                it.showsRetired(),
+                object -> PartGrants.isVisible(
+                        policy,
+                        state.slot(),
+                        object.attributes(),
+                        () -> keys.holdersOf(object.handle()).stream()
+                                .flatMap(key -> seenBy(it.search().application(), key, state).stream())
+                                .toList()));
     }
 
-    private TokenReply find(TokenState state, TokenMessage.FindObjects it, Predicate<Attributes> isGranted) {
+    private TokenReply find(
+            TokenState state, TokenMessage.FindObjects it, boolean showsRetired, Predicate<Key.Part> isGranted) {
         if (!state.hasSession(it.application(), it.session())) {
             return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
         }
-        return new TokenReply.Found(matching(state, it.application(), it.wanted(), it.after())
-                .filter(match -> isGranted.test(match.attributes()))
-                .limit(Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND))
-                .map(Match::handle)
-                .toList());
+        TokenKeys keys = vault.keys(state);
+        long now = clock().millis();
+        int limit = Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND);
+        List<ObjectHandle> found = matching(keys, it)
+                .filter(object ->
+                        (showsRetired || now < keys.hiddenFromMillis(object.handle())) && isGranted.test(object))
+                .limit(limit)
+                .map(Key.Part::handle)
+                .sorted(Comparator.comparing(keys::isOfOtherVersion))
+                .toList();
+        return new TokenReply.Found(FoundObjects.page(found, limit));
     }
 
-    private record Match(ObjectHandle handle, Attributes attributes) {}
+    /** Whether a search result has a certificate that time alone will remove from it, so that no node may cache it. */
+    boolean expires(TokenState state, List<ObjectHandle> found) {
+        TokenKeys keys = vault.keys(state);
+        return found.stream().anyMatch(object -> keys.hiddenFromMillis(object) != Long.MAX_VALUE);
+    }
 
-    private Stream<Match> matching(TokenState state, ApplicationId application, Attributes wanted, ObjectHandle after) {
-        boolean asUser = isUser(state, application);
+    private Stream<Key.Part> matching(TokenKeys keys, TokenMessage.FindObjects it) {
+        TokenState state = keys.state();
+        boolean asUser = isUser(state, it.application());
+        Attributes wanted = it.wanted();
+        Attributes indexed = VersionLabels.namesVersion(wanted)
+                ? wanted.toBuilder().remove(AttributeType.LABEL).build()
+                : wanted;
         NavigableSet<ObjectHandle> candidates =
-                vault.candidates(wanted, state).orElseGet(() -> state.objects().navigableKeySet());
-        return candidates.tailSet(after, false).stream()
+                vault.candidates(indexed, state).orElseGet(() -> state.objects().navigableKeySet());
+        return candidates.tailSet(it.after(), false).stream()
                 .flatMap(handle -> state
                         .object(handle)
                         .filter(object -> visible(object, asUser))
                         .flatMap(object -> vault.attributes(object, state))
-                        .filter(attributes -> attributes.matches(wanted))
-                        .map(attributes -> new Match(handle, attributes))
+                        .filter(attributes -> keys.matches(handle, attributes, wanted))
+                        .map(attributes -> new Key.Part(handle, attributes))
                         .stream());
     }
 
@@ -218,15 +250,25 @@ final class TokenReader {
         return new TokenReply.Renewed(term, state.stamp(), grant);
     }
 
-    KeyStateDecisions keyStates(TokenState state) {
-        return new KeyStateDecisions(state, object -> vault.peek(object, state));
+    KeyClock clock() {
+        return clock.get();
     }
 
-    TokenReply keyState(TokenState state, ObjectHandle key) {
-        return keyStates(state)
-                .status(key)
-                .<TokenReply>map(TokenReply.KeyStateRead::new)
-                .orElseGet(() -> new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID));
+    TokenReply keys(TokenState state, TokenMessage.AskAboutKeys it) {
+        return new TokenReply.KeysRead(new KeyViews(vault.keys(state), it.by(), clock()).answer(it.query()));
+    }
+
+    /** @param state includes the change */
+    TokenReply keyChanged(TokenState state, KeyCommand command, Decision<TokenEvent> decision) {
+        TokenReply plain = TokenActor.replyOf(decision);
+        TokenReply first = plain instanceof TokenReply.Repeated it ? it.first() : plain;
+        if (!(first instanceof TokenReply.Answer(Result result))) {
+            return plain;
+        }
+        TokenReply done = new TokenReply.KeyDone(new KeyChanged(
+                new KeyViews(vault.keys(state), command.by(), clock()).key(command.key()),
+                result instanceof Result.Objects it ? it.handles() : List.of()));
+        return plain instanceof TokenReply.Repeated ? new TokenReply.Repeated(done) : done;
     }
 
     TokenReply lease(TokenState state, TokenMessage.LeaseKeyState it) {
@@ -296,6 +338,7 @@ final class TokenReader {
                 object.get().uid(),
                 state.lifecycles().states().overlay(handle, attributes),
                 withMaterial.test(attributes) ? vault.materialForLease(object.get(), state) : Optional.empty(),
+                vault.keys(state).holdersOf(handle),
                 state.login(application),
                 term,
                 state.stamp());

@@ -16,6 +16,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenRestore;
 import io.craton.hsm.core.token.TokenState;
@@ -82,8 +83,10 @@ public final class WholeTokens {
                 || tokens.ask(
                                 state.slot(),
                                 System.nanoTime() + STEP_TIMEOUT.toNanos(),
-                                replyTo -> new TokenMessage.Duplicate(
-                                        state.objects().lastKey(), true, replyTo))
+                                replyTo -> new TokenMessage.Change(
+                                        new TokenCommand.Duplicate(
+                                                state.objects().lastKey(), true),
+                                        replyTo))
                         instanceof TokenReply.Answer;
     }
 

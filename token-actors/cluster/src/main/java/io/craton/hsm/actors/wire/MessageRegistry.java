@@ -21,8 +21,6 @@ import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.DueRotation;
-import io.craton.hsm.actors.view.KeySummary;
 import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.actors.view.SessionEntry;
@@ -40,6 +38,19 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.DueKeys;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -62,14 +73,11 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationRefusal;
-import io.craton.hsm.core.rotation.RotationSchedule;
-import io.craton.hsm.core.rotation.Successor;
 import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
-import io.craton.hsm.core.token.RotationCommand;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.UnattendedChange;
@@ -276,19 +284,14 @@ public final class MessageRegistry {
     private static final List<Entry> KEY_STATES = List.of(
             new Entry(600, ClusterClock.Ask.class),
             new Entry(601, ClusterClock.Reading.class),
-            new Entry(602, TokenMessage.ChangeKeyState.class),
-            new Entry(603, TokenMessage.ReadKeyState.class),
             new Entry(604, TokenMessage.LeaseKeyState.class),
             new Entry(605, TokenReply.LeasedKeyState.class),
-            new Entry(606, TokenReply.KeyStateRead.class),
             new Entry(607, KeyState.class),
             new Entry(608, StateChange.class),
             new Entry(609, StateRecord.class),
             new Entry(610, KeyValidity.class),
             new Entry(611, KeyStatus.class),
-            new Entry(616, TokenMessage.Duplicate.class),
-            new Entry(617, TokenMessage.ReadDuplicates.class),
-            new Entry(618, TokenReply.DuplicatesRead.class));
+            new Entry(616, TokenCommand.Duplicate.class));
 
     /** 500 to 599: cluster-wide states. */
     private static final List<Entry> AGREED = List.of(
@@ -316,7 +319,6 @@ public final class MessageRegistry {
             new Entry(629, TokenMessage.ReserveUses.class),
             new Entry(630, TokenMessage.TakeIndex.class),
             new Entry(631, TokenMessage.ReadLimits.class),
-            new Entry(632, TokenMessage.ChangeLimits.class),
             new Entry(633, TokenReply.UsesReserved.class),
             new Entry(634, TokenReply.IndexTaken.class),
             new Entry(635, TokenReply.Limits.class),
@@ -324,32 +326,59 @@ public final class MessageRegistry {
             new Entry(637, LimitWarnings.class),
             new Entry(979, KeyName.class),
             new Entry(650, TokenMessage.StatefulSigning.class),
-            new Entry(651, TokenReply.StatefulSigningIs.class),
-            new Entry(652, TokenMessage.RepeatKeyState.class));
+            new Entry(651, TokenReply.StatefulSigningIs.class));
 
-    private static final List<Entry> ROTATION = List.of(
-            new Entry(660, TokenMessage.ChangeRotation.class),
-            new Entry(661, TokenMessage.PlanSuccessor.class),
-            new Entry(662, TokenMessage.ListVersions.class),
-            new Entry(663, TokenMessage.ListDueRotations.class),
-            new Entry(664, TokenMessage.ListInventory.class),
-            new Entry(665, TokenReply.RotationRefused.class),
-            new Entry(666, TokenReply.Planned.class),
-            new Entry(667, TokenReply.Versions.class),
-            new Entry(668, TokenReply.DueRotations.class),
-            new Entry(669, TokenReply.Inventory.class),
-            new Entry(670, RotationCommand.Rotate.class),
-            new Entry(671, RotationCommand.Complete.class),
-            new Entry(672, RotationCommand.SetSchedule.class),
-            new Entry(673, RotationCommand.RemoveSchedule.class),
-            new Entry(674, KeyVersion.class),
-            new Entry(675, RotationCommand.Staging.class),
-            new Entry(676, RotationRefusal.class),
-            new Entry(677, Successor.class),
-            new Entry(678, KeySummary.class),
-            new Entry(679, DueRotation.class),
-            new Entry(860, KeyVersion.Stage.class),
-            new Entry(861, RotationSchedule.class));
+    /** 660 to 739: keys. */
+    private static final List<Entry> KEYS = List.of(
+            new Entry(660, TokenMessage.ChangeKey.class),
+            new Entry(661, TokenMessage.AskAboutKeys.class),
+            new Entry(662, TokenReply.KeyRefused.class),
+            new Entry(663, TokenReply.KeyDone.class),
+            new Entry(664, TokenReply.KeysRead.class),
+            new Entry(665, Requester.class),
+            new Entry(666, Requester.InSession.class),
+            new Entry(667, KeyCommand.Apply.class),
+            new Entry(668, KeyCommand.AddVersion.class),
+            new Entry(669, KeyCommand.ReplaceCertificates.class),
+            new Entry(670, VersionTerms.class),
+            new Entry(671, Staging.class),
+            new Entry(672, Successor.class),
+            new Entry(673, KeyChange.SetState.class),
+            new Entry(674, KeyChange.SetLimits.class),
+            new Entry(675, KeyChange.CompleteRotation.class),
+            new Entry(676, KeyChange.SetSchedule.class),
+            new Entry(677, KeyChange.RemoveSchedule.class),
+            new Entry(678, KeyChange.ScheduleDeletion.class),
+            new Entry(679, KeyChange.CancelDeletion.class),
+            new Entry(680, KeyChange.Destroy.class),
+            new Entry(681, KeyChange.DestroyIfDue.class),
+            new Entry(682, KeyChange.RepeatState.class),
+            new Entry(683, KeyQuestion.Find.class),
+            new Entry(684, KeyQuestion.ListPage.class),
+            new Entry(685, KeyQuestion.ReadState.class),
+            new Entry(686, KeyQuestion.PlanSuccessor.class),
+            new Entry(687, KeyQuestion.ListDue.class),
+            new Entry(688, KeyQuestion.Found.class),
+            new Entry(689, KeyQuestion.Listed.class),
+            new Entry(690, KeyQuestion.StateRead.class),
+            new Entry(691, KeyQuestion.Planned.class),
+            new Entry(692, KeyQuestion.DueListed.class),
+            new Entry(693, KeyQuestion.Refused.class),
+            new Entry(694, KeyQuestion.Failed.class),
+            new Entry(695, KeySelector.Named.class),
+            new Entry(696, KeySelector.WithId.class),
+            new Entry(697, KeySelector.WithHandle.class),
+            new Entry(698, Key.class),
+            new Entry(699, Key.Version.class),
+            new Entry(700, Key.Part.class),
+            new Entry(701, Key.Stage.class),
+            new Entry(702, RotationSchedule.class),
+            new Entry(703, ScheduledDeletion.class),
+            new Entry(704, KeyPage.class),
+            new Entry(705, KeyChanged.class),
+            new Entry(706, KeyRefusal.class),
+            new Entry(707, DueKeys.class),
+            new Entry(708, DueKeys.Due.class));
 
     /** 740 to 759: token backups. */
     private static final List<Entry> BACKUPS = List.of(new Entry(740, TokenMessage.RestoreToken.class));
@@ -377,7 +406,7 @@ public final class MessageRegistry {
                     AGREED,
                     KEY_STATES,
                     LIMITS,
-                    ROTATION,
+                    KEYS,
                     BACKUPS,
                     UNATTENDED,
                     LOGIN_SECRETS)

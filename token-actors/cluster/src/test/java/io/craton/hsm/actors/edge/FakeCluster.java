@@ -23,7 +23,10 @@ import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
 import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.crypto.BackendChoice;
@@ -311,7 +314,10 @@ public final class FakeCluster implements AutoCloseable {
 
     void setStatefulSigning(SlotId slot, boolean isOn) {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        TestApplication.done(admin("n1").keyLimits().statefulSigning(slot, Optional.of(isOn), deadline));
+        TestApplication.done(service("n1")
+                .ask(
+                        Call.withoutSession(Principal.NODE, deadline),
+                        new KeyRequest.StatefulSigning(slot, Optional.of(isOn))));
     }
 
     public AdminService admin(String node) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.downing.LeaseSetup;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.actors.journal.MemoryLog;
 import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.actors.memory.NodeMemory;
@@ -24,6 +23,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
@@ -75,7 +75,6 @@ public final class InMemoryNode {
     private final HsmService service;
     private final AdminService admin;
     private final KeyUseCollector keyUses;
-    private final RotationService rotation;
     private final Internals internals;
     private final ApplicationId officer;
     private long sequence;
@@ -117,7 +116,6 @@ public final class InMemoryNode {
             }
         };
         keyUses = node.keyUses();
-        rotation = node.rotation();
         internals = new Internals(node.wholeTokens(), crypto, key);
         admin = node.startAdmin(system, consensus.viewOf(NAME), new FakeFacts(NAME), Clock.systemUTC());
         consensus.lead(NAME);
@@ -215,7 +213,9 @@ public final class InMemoryNode {
 
     /** Lets the HSS and XMSS keys of the demo token sign, until the node is reset. */
     public void allowStatefulSigning() {
-        done(admin.keyLimits().statefulSigning(DEMO, Optional.of(true), deadline()));
+        done(service.ask(
+                Call.withoutSession(Principal.NODE, deadline()),
+                new KeyRequest.StatefulSigning(DEMO, Optional.of(true))));
     }
 
     /** Makes one login attempt on the demo token with a wrong user PIN. */
@@ -233,10 +233,6 @@ public final class InMemoryNode {
 
     public HsmService service() {
         return service;
-    }
-
-    public RotationService rotation() {
-        return rotation;
     }
 
     /** What token backups work with. */

@@ -6,11 +6,17 @@ import static io.craton.hsm.actors.edge.TestApplication.text;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -19,8 +25,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.core.usage.UserAndTime;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -106,7 +110,7 @@ public final class StateFixture {
     }
 
     public long changedMillis(ObjectHandle key) {
-        return done(cluster.admin("n1").keyStates().status(slot, key, deadline()))
+        return done(asOperator(new KeyRequest.ReadState(KeyScope.of(slot), key)))
                 .record()
                 .last()
                 .map(StateChange::atMillis)
@@ -118,10 +122,13 @@ public final class StateFixture {
     }
 
     public Outcome<List<ObjectHandle>> change(ObjectHandle key, KeyState to, long liftsMillis) {
-        UserAndTime by = new UserAndTime(new KeyUser("alice", true), System.currentTimeMillis());
-        return cluster.admin("n1")
-                .keyStates()
-                .change(slot, key, new StateChange(to, "test", by), liftsMillis, deadline());
+        return asOperator(
+                        new KeyRequest.Change(KeyScope.of(slot), key, new KeyChange.SetState(to, "test", liftsMillis)))
+                .map(KeyChanged::objects);
+    }
+
+    <R> Outcome<R> asOperator(KeyRequest<R> request) {
+        return cluster.service("n1").ask(Call.withoutSession(Principal.operator("alice"), deadline()), request);
     }
 
     /** Brings an active key into a state, the pre-active one by its start date. */

@@ -10,12 +10,17 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -107,7 +112,11 @@ final class UsageLimitTest {
     }
 
     private Outcome<Outcome.Unit> change(ObjectHandle key, LimitChange change) {
-        return cluster.admin("n3").keyLimits().change(slot, key, change, System.nanoTime() + TIMEOUT.toNanos());
+        return cluster.service("n3")
+                .ask(
+                        Call.withoutSession(Principal.operator("alice"), System.nanoTime() + TIMEOUT.toNanos()),
+                        new KeyRequest.Change(KeyScope.of(slot), key, new KeyChange.SetLimits(change)))
+                .map(_ -> Outcome.Unit.UNIT);
     }
 
     private static LimitChange total(long max, Optional<Long> used) {

@@ -9,8 +9,6 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.DueRotation;
-import io.craton.hsm.actors.view.KeySummary;
 import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -26,6 +24,20 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.DueKeys;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -46,14 +58,11 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationRefusal;
-import io.craton.hsm.core.rotation.RotationSchedule;
-import io.craton.hsm.core.rotation.Successor;
 import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
-import io.craton.hsm.core.token.RotationCommand;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -103,13 +112,33 @@ class TravellingMessagesTest {
             .build();
 
     private static final Successor PLAN = new Successor(Mechanism.AES_KEY_GEN, ATTRIBUTES, Attributes.NONE);
-    private static final KeyVersion VERSION =
-            KeyVersion.first(OBJECT, 2).with(Optional.of(new RotationSchedule(3, 2, true, 1)));
 
     private final ActorTestKit kit = ActorTestKit.create();
     private static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
     private static final UseCount USES = new UseCount(3, BY);
     private static final StateChange SUSPENSION = new StateChange(KeyState.SUSPENDED, "test", BY);
+
+    private static final Requester REQUESTER = new Requester(
+            BY.user(), List.of("slot=5 label=web allow=use"), Optional.of(new Requester.InSession(SESSION, CAUSE)));
+    private static final KeyStatus STATUS = new KeyStatus(
+            true,
+            new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty()),
+            KeyValidity.UNRESTRICTED);
+    private static final Key KEY = new Key(
+            OBJECT,
+            List.of(new Key.Version(
+                    2,
+                    Key.Stage.CURRENT,
+                    1,
+                    List.of(new Key.Part(OBJECT, ATTRIBUTES, Optional.of(LimitedKey.UNLIMITED.status(9)))),
+                    KeyState.SUSPENDED,
+                    STATUS,
+                    new KeyTotals(Optional.of(BY), Optional.of(USES)),
+                    true,
+                    false)),
+            OBJECT,
+            Optional.of(new RotationSchedule(3, 2, true, 1)),
+            Optional.of(new ScheduledDeletion(7, BY, 0)));
 
     private final ActorRef<TokenReply> replyTo =
             kit.<TokenReply>createTestProbe().ref();
@@ -147,6 +176,65 @@ class TravellingMessagesTest {
     }
 
     @Test
+    void carriesEveryChangeOfAKey() {
+        List<KeyChange> changes = List.of(
+                new KeyChange.SetState(KeyState.ACTIVE, "test", 7),
+                new KeyChange.SetLimits(new LimitChange.RemoveLimits(LimitedOperation.WRAP, true, false)),
+                new KeyChange.SetLimits(new LimitChange.SetLimits(
+                        LimitedOperation.SIGN, Optional.of(9L), Optional.empty(), Optional.of(1L), Optional.empty())),
+                new KeyChange.CompleteRotation(1, true),
+                new KeyChange.SetSchedule(3, 2, true, 1),
+                new KeyChange.RemoveSchedule(),
+                new KeyChange.ScheduleDeletion(5),
+                new KeyChange.CancelDeletion(),
+                new KeyChange.Destroy(false),
+                new KeyChange.DestroyIfDue(),
+                new KeyChange.RepeatState(SUSPENSION));
+        List<NewObject> objects = List.of(new NewObject(BLOB, true, BLOB, Optional.empty()));
+        List<KeyCommand> commands = new ArrayList<>(List.of(
+                new KeyCommand.AddVersion(
+                        REQUESTER,
+                        OBJECT,
+                        Optional.of(new VersionTerms(1, 2, Staging.NEVER)),
+                        Optional.of(PLAN),
+                        objects),
+                new KeyCommand.ReplaceCertificates(REQUESTER, OBJECT, objects)));
+        changes.forEach(change -> commands.add(new KeyCommand.Apply(REQUESTER, OBJECT, change)));
+
+        commands.forEach(command -> assertTravels(new TokenMessage.ChangeKey(command, replyTo)));
+        assertThat(classesOf(changes)).isEqualTo(concrete(KeyChange.class));
+        assertThat(classesOf(commands)).isEqualTo(concrete(KeyCommand.class));
+    }
+
+    @Test
+    void carriesEveryQuestionAboutKeysAndItsAnswer() {
+        List<KeyQuestion> questions = List.of(
+                new KeyQuestion.Find(new KeySelector.Named("web")),
+                new KeyQuestion.Find(new KeySelector.WithId(BLOB)),
+                new KeyQuestion.Find(new KeySelector.WithHandle(OBJECT)),
+                new KeyQuestion.ListPage("we", OBJECT, 5),
+                new KeyQuestion.ReadState(OBJECT),
+                new KeyQuestion.PlanSuccessor(OBJECT, Optional.empty(), BLOB),
+                new KeyQuestion.ListDue());
+        List<KeyQuestion.Answer> answers = List.of(
+                new KeyQuestion.Found(KEY),
+                new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true)),
+                new KeyQuestion.StateRead(STATUS),
+                new KeyQuestion.Planned(PLAN),
+                new KeyQuestion.DueListed(new DueKeys(
+                        "demo",
+                        List.of(new DueKeys.Due(OBJECT, "web", false, Optional.of(KeyRefusal.NO_LOGIN))),
+                        Optional.of(5L))),
+                new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS),
+                new KeyQuestion.Failed(Fault.SESSION_HANDLE_INVALID));
+
+        questions.forEach(it -> assertTravels(new TokenMessage.AskAboutKeys(REQUESTER, it, replyTo)));
+        answers.forEach(it -> assertTravels(new TokenReply.KeysRead(it)));
+        assertThat(classesOf(questions)).isEqualTo(concrete(KeyQuestion.class));
+        assertThat(classesOf(answers)).isEqualTo(concrete(KeyQuestion.Answer.class));
+    }
+
+    @Test
     void carriesRevocations() {
         assertTravels(new EdgeMessage.Revoke(
                 SLOT, 4, 17, 19, List.of(OBJECT), List.of(APPLICATION), List.of(APPLICATION), token));
@@ -176,6 +264,9 @@ class TravellingMessagesTest {
                 new TokenCommand.ChangePin(CAUSE, SESSION, Role.USER, wrapped),
                 new TokenCommand.Attach(APPLICATION, SESSION, "n2/0011"),
                 new TokenCommand.ReserveEncryptions(BLOB, 1),
+                new TokenCommand.ChangeKey(
+                        new KeyCommand.Apply(REQUESTER, OBJECT, new KeyChange.DestroyIfDue()),
+                        new KeyClock(1, true, 0)),
                 new TokenCommand.ChangeObject(
                         CAUSE, SESSION, new StoredObject(OBJECT, BLOB, false, BLOB, Optional.empty())));
         for (TokenCommand command : own) {
@@ -222,12 +313,11 @@ class TravellingMessagesTest {
                 new TokenMessage.ConfirmInvalidation("n3", 4, -7),
                 new TokenMessage.FindGranted(
                         new TokenMessage.FindObjects(APPLICATION, SESSION, ATTRIBUTES, OBJECT, 100, replyTo),
-                        List.of("slot=0 label=web allow=use")),
+                        List.of("slot=0 label=web allow=use"),
+                        true),
                 new TokenMessage.RestoreToken(Octets.wrap(new byte[] {1}), OBJECT, replyTo),
                 new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
                 new TokenMessage.NeedsLoginSecret(BLOB, replyTo),
-                new TokenMessage.Duplicate(OBJECT, true, replyTo),
-                new TokenMessage.ReadDuplicates(OBJECT, replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", true, replyTo),
                 new TokenMessage.LeaseObject(APPLICATION, SESSION, OBJECT, "n2", true, 9, replyTo),
@@ -237,40 +327,12 @@ class TravellingMessagesTest {
                 new TokenMessage.TakeIndex(OBJECT, replyTo),
                 new TokenMessage.StatefulSigning(Optional.of(true), replyTo),
                 new TokenMessage.ReadLimits(OBJECT, replyTo),
-                new TokenMessage.ChangeLimits(
-                        OBJECT, new LimitChange.RemoveLimits(LimitedOperation.WRAP, true, false), replyTo),
-                new TokenMessage.ChangeLimits(
-                        OBJECT,
-                        new LimitChange.SetLimits(
-                                LimitedOperation.SIGN,
-                                Optional.of(9L),
-                                Optional.empty(),
-                                Optional.of(1L),
-                                Optional.empty()),
-                        replyTo),
                 new TokenMessage.RenewLease("n2", "n2/0011", 9, replyTo),
                 new TokenMessage.DescribeToken(replyTo),
-                new TokenMessage.ChangeRotation(
-                        new RotationCommand.Rotate(
-                                OBJECT,
-                                true,
-                                1,
-                                RotationCommand.Staging.NEVER,
-                                PLAN,
-                                List.of(new NewObject(BLOB, true, BLOB, Optional.of(new SealedMaterial(BLOB)))),
-                                BY.user()),
-                        replyTo),
-                new TokenMessage.ChangeRotation(new RotationCommand.Complete(OBJECT, 1, true, BY.user()), replyTo),
-                new TokenMessage.ChangeRotation(new RotationCommand.SetSchedule(OBJECT, 3, 2, true, 1), replyTo),
-                new TokenMessage.ChangeRotation(new RotationCommand.RemoveSchedule(OBJECT), replyTo),
-                new TokenMessage.PlanSuccessor(OBJECT, true, BLOB, replyTo),
-                new TokenMessage.ListVersions(OBJECT, replyTo),
-                new TokenMessage.ListDueRotations(replyTo),
-                new TokenMessage.ListInventory(OBJECT, 5, replyTo),
+                new TokenMessage.ChangeKey(
+                        new KeyCommand.Apply(REQUESTER, OBJECT, new KeyChange.Destroy(true)), replyTo),
+                new TokenMessage.AskAboutKeys(REQUESTER, new KeyQuestion.ListDue(), replyTo),
                 new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
-                new TokenMessage.ChangeKeyState(OBJECT, SUSPENSION, 7, replyTo),
-                new TokenMessage.RepeatKeyState(OBJECT, SUSPENSION, replyTo),
-                new TokenMessage.ReadKeyState(OBJECT, replyTo),
                 new TokenMessage.LeaseKeyState(OBJECT, "n2", 4, replyTo),
                 new TokenMessage.ReadBusiest(20_000, 5, replyTo),
                 new TokenMessage.InspectToken(replyTo),
@@ -299,29 +361,19 @@ class TravellingMessagesTest {
                 new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21),
                 new TokenReply.SessionFacts(false, Optional.empty(), 4, 21),
                 new TokenReply.LeasedObject(
-                        OBJECT, true, BLOB, ATTRIBUTES, Optional.of(new SealedMaterial(BLOB)), Optional.empty(), 4, 21),
-                new TokenReply.RotationRefused(RotationRefusal.NOT_DUE),
-                new TokenReply.Planned(PLAN),
-                new TokenReply.Versions(List.of(new KeySummary(
                         OBJECT,
+                        true,
+                        BLOB,
                         ATTRIBUTES,
-                        KeyState.ACTIVE,
-                        Optional.of(5L),
-                        new KeyTotals(Optional.of(BY), Optional.of(USES)),
-                        Optional.of(VERSION),
-                        true,
-                        false))),
-                new TokenReply.DueRotations(
-                        "demo",
-                        List.of(new DueRotation(VERSION, "web", Optional.of(RotationRefusal.NO_LOGIN))),
-                        Optional.of(5L)),
-                new TokenReply.Inventory("demo", List.of(), OBJECT, true),
+                        Optional.of(new SealedMaterial(BLOB)),
+                        List.of(OBJECT),
+                        Optional.empty(),
+                        4,
+                        21),
+                new TokenReply.KeyRefused(KeyRefusal.NOT_DUE),
+                new TokenReply.KeyDone(new KeyChanged(Optional.of(KEY), List.of(OBJECT))),
+                new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
-                new TokenReply.KeyStateRead(new KeyStatus(
-                        true,
-                        new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty()),
-                        KeyValidity.UNRESTRICTED)),
-                new TokenReply.DuplicatesRead(true, Optional.of(OBJECT)),
                 new TokenReply.SealedAgain(3),
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,
@@ -413,6 +465,7 @@ class TravellingMessagesTest {
                 new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object), BY),
                 new TokenCommand.ReportUses(
                         new UsageReport("n2/0011", 1, List.of(new UsageReport.Entry(OBJECT, USES)))),
+                new TokenCommand.Duplicate(OBJECT, true),
                 new TokenCommand.FindResult(new Cause(CAUSE.request(), 11, Optional.of(BLOB))),
                 new TokenCommand.DestroyObject(CAUSE, SESSION, OBJECT));
     }

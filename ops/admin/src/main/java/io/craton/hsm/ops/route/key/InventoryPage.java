@@ -1,12 +1,11 @@
 package io.craton.hsm.ops.route.key;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.actors.view.KeySummary;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.formats.inventory.KeyStrength;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of the key inventory, in the order of slots and handles. Times are in ISO 8601.
+ * A page of the key inventory, in the order of slots and keys. Times are in ISO 8601.
  *
  * @param checkedAt the cluster time
  * @param rules the rules of the selected policies
@@ -88,21 +87,28 @@ record InventoryPage(
             List<String> findings) {
 
         static InventoryKey of(
-                int slot, String token, KeySummary summary, List<InventoryRule> rules, InventoryRule.Limits limits) {
-            Attributes attributes = summary.attributes();
+                int slot,
+                String token,
+                Key whole,
+                Key.Version summary,
+                List<InventoryRule> rules,
+                InventoryRule.Limits limits) {
+            Attributes attributes = summary.main().attributes();
             Optional<KeyStrength> strength = attributes.keyType().map(type -> KeyStrength.of(type, attributes));
             InventoryRule.Key key = new InventoryRule.Key(
                     attributes,
                     summary.totals().created().map(it -> instant(it.atMillis())),
                     summary.totals().used().map(it -> instant(it.last().atMillis())),
-                    summary.version().flatMap(KeyVersion::schedule).map(it -> instant(it.dueMillis())));
+                    whole.schedule()
+                            .filter(_ -> summary.stage() == Key.Stage.CURRENT)
+                            .map(it -> instant(it.dueMillis())));
             boolean isChecked = !summary.isLocked()
                     && summary.state() != KeyState.DEACTIVATED
                     && summary.state() != KeyState.COMPROMISED;
             return new InventoryKey(
                     slot,
                     token,
-                    KeyEntry.handle(summary.key()),
+                    KeyEntry.handle(summary.handle()),
                     ObjectName.of(attributes).label(),
                     kind(summary),
                     attributes.keyType().map(ObjectView::word).orElse(null),
@@ -135,10 +141,14 @@ record InventoryPage(
                             .toList());
         }
 
-        private static String kind(KeySummary key) {
-            return key.attributes()
+        private static String kind(Key.Version key) {
+            return key.main()
+                    .attributes()
                     .objectClass()
-                    .map(it -> it == ObjectClass.PRIVATE_KEY && key.hasPublicKey() ? "key-pair" : ObjectView.word(it))
+                    .map(it -> it == ObjectClass.PRIVATE_KEY
+                                    && key.first(ObjectClass.PUBLIC_KEY).isPresent()
+                            ? "key-pair"
+                            : ObjectView.word(it))
                     .orElse("locked");
         }
 

@@ -1,13 +1,19 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.actors.edge.object.RotationService;
-import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.formats.inventory.InventoryRule;
+import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
@@ -83,12 +89,11 @@ public final class InventoryResource {
                 AdminOperation.KEY_INVENTORY,
                 InventoryRequest.class,
                 InventoryPage.class,
-                call -> RotationResource.service(node)
-                        .then(service -> query(call.request(), service.slots())
+                call -> ServingNode.hsm(
+                        node,
+                        hsm -> query(call.request(), hsm.slots())
                                 .then(query -> ServingNode.admin(
-                                        node,
-                                        admin -> RouteResult.of(page(
-                                                service, query, admin.time().instant(), call.deadlineNanos())))))));
+                                        node, admin -> RouteResult.of(page(hsm, admin, query, call)))))));
     }
 
     private static RouteResult<Query> query(InventoryRequest request, int slots) {
@@ -131,11 +136,13 @@ public final class InventoryResource {
     }
 
     /** Ends the page early if the next token might not answer before the deadline. */
-    private InventoryPage page(RotationService service, Query query, Instant now, long deadlineNanos) {
+    private InventoryPage page(HsmService service, AdminService admin, Query query, ApiCall<?> call) {
+        Instant now = admin.time().instant();
+        long deadlineNanos = call.deadlineNanos();
         InventoryRule.Limits limits = new InventoryRule.Limits(now, query.maxAgeDays(), query.unusedDays());
         List<InventoryPage.InventoryKey> keys = new ArrayList<>();
         List<Integer> unavailable = new ArrayList<>();
-        TokenSlots slots = service.tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 2);
+        TokenSlots slots = admin.tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 2);
         Position at = query.start();
         while (at.slot() < query.endSlot()
                 && keys.size() < query.limit()
@@ -147,15 +154,17 @@ public final class InventoryResource {
             } else if (!slots.found().contains(new SlotId(slot))
                     && (slots.isComplete() || query.endSlot() == service.slots())) {
                 at = Position.at(slot + 1);
-            } else if (service.inventory(
-                            new SlotId(slot),
-                            at.after(),
-                            query.limit() - keys.size(),
-                            System.nanoTime() + TIMEOUT.toNanos())
-                    instanceof RotationService.Reply.Done<TokenReply.Inventory>(TokenReply.Inventory found)) {
+            } else if (service.ask(
+                            Call.withoutSession(call.principal(), System.nanoTime() + TIMEOUT.toNanos()),
+                            new KeyRequest.ListPage(
+                                    KeyScope.of(new SlotId(slot)), "", at.after(), query.limit() - keys.size()))
+                    instanceof Outcome.Done<KeyPage>(KeyPage found)) {
                 found.keys()
-                        .forEach(key -> keys.add(
-                                InventoryPage.InventoryKey.of(slot, found.token(), key, query.rules(), limits)));
+                        .forEach(key -> key.versions().stream()
+                                .filter(version ->
+                                        version.isLocked() || version.main().isKey())
+                                .forEach(version -> keys.add(InventoryPage.InventoryKey.of(
+                                        slot, found.token(), key, version, query.rules(), limits))));
                 at = found.isLast() ? Position.at(slot + 1) : new Position(slot, found.reached());
             } else {
                 unavailable.add(slot);

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.key;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
@@ -60,10 +61,9 @@ public record KeyDetails(
             TokenAccess access, KeyGroup group, KeyEntry.Circumstances now, Optional<List<String>> permitted) {
         ObjectHandle main = group.main().object();
         RouteResult<Optional<KeyStateView>> state = !main.isBuiltIn() && !main.isSessionObject()
-                ? RouteResult.of(
-                        access.admin().keyStates().status(access.slot(), main, access.deadlineNanos()),
-                        status -> Optional.of(
-                                KeyStateView.of(main, status, now.time().toEpochMilli())))
+                ? access.askAboutKeys(scope -> new KeyRequest.ReadState(scope, main))
+                        .then(status -> RouteResult.of(Optional.of(
+                                KeyStateView.of(main, status, now.time().toEpochMilli()))))
                 : RouteResult.of(Optional.empty());
         return state.then(record -> of(access, group, now, permitted, record));
     }

@@ -5,6 +5,11 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
@@ -93,9 +98,8 @@ public final class KeyLimitResource {
                         return RouteResult.refused(
                                 ProblemKind.REFUSED, "Only keys that are stored in a token can have usage limits.");
                     }
-                    return RouteResult.of(
-                            access.admin().keyLimits().status(access.slot(), key.object(), access.deadlineNanos()),
-                            status -> new LimitedObject(access, key, status));
+                    return access.askAboutKeys(scope -> new KeyRequest.ReadLimits(scope, key.object()))
+                            .then(status -> RouteResult.of(new LimitedObject(access, key, status)));
                 }));
     }
 
@@ -123,8 +127,11 @@ public final class KeyLimitResource {
     private RouteResult<Route.Done> apply(ApiCall<?> call, LimitChange change) {
         return checked(call, change).then(it -> {
             TokenAccess access = it.access();
-            Outcome<Outcome.Unit> changed =
-                    access.admin().keyLimits().change(access.slot(), it.key().object(), change, access.deadlineNanos());
+            Outcome<KeyChanged> changed = access.hsm()
+                    .ask(
+                            Call.withoutSession(access.principal(), access.deadlineNanos()),
+                            new KeyRequest.Change(
+                                    KeyScope.of(access.slot()), it.key().object(), new KeyChange.SetLimits(change)));
             if (changed.equals(Outcome.refused(Fault.ARGUMENTS_BAD))) {
                 return RouteResult.refused(
                         ProblemKind.REFUSED,

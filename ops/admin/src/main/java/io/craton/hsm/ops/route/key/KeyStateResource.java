@@ -5,14 +5,17 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.time.ClusterTime;
-import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -37,7 +40,7 @@ public final class KeyStateResource {
     /** @param objects the handles of the key and of the keys that changed with it, separated by commas */
     record StateChanged(String state, String objects) implements Route.ResultOnRecord {}
 
-    private record Target(AdminService admin, SlotId slot, ObjectHandle key, KeyStatus status) {
+    private record Target(HsmService hsm, AdminService admin, SlotId slot, ObjectHandle key, KeyStatus status) {
         /** The time of the change that the operator has seen. */
         long changedMillis() {
             return status.record().last().map(StateChange::atMillis).orElse(0L);
@@ -110,10 +113,16 @@ public final class KeyStateResource {
                 slot -> Parameters.object(call.parameter("key"))
                         .map(key -> ServingNode.admin(
                                 node,
-                                admin -> explained(
-                                                admin.keyStates().status(slot, key, call.deadlineNanos()),
-                                                KeyState.ACTIVE)
-                                        .then(status -> RouteResult.of(new Target(admin, slot, key, status)))))
+                                admin -> ServingNode.hsm(
+                                        node,
+                                        hsm -> explained(
+                                                        hsm.ask(
+                                                                Call.withoutSession(
+                                                                        call.principal(), call.deadlineNanos()),
+                                                                new KeyRequest.ReadState(KeyScope.of(slot), key)),
+                                                        KeyState.ACTIVE)
+                                                .then(status ->
+                                                        RouteResult.of(new Target(hsm, admin, slot, key, status))))))
                         .orElseGet(() -> Parameters.noSuch("key")));
     }
 
@@ -126,25 +135,24 @@ public final class KeyStateResource {
         UnknownOutcome.checkBy(
                 call,
                 later -> RouteResult.of(
-                        target.admin().keyStates().status(target.slot(), target.key(), later.deadlineNanos()),
+                        target.hsm()
+                                .ask(
+                                        Call.withoutSession(call.principal(), later.deadlineNanos()),
+                                        new KeyRequest.ReadState(KeyScope.of(target.slot()), target.key())),
                         now -> now.record()
                                 .last()
                                 .filter(last -> last.to() == to)
                                 .isPresent()));
-        KeyUser operator = new KeyUser(call.caller().id().toString(), true);
-        StateChange change = new StateChange(to, call.request().reason(), new UserAndTime(operator, time.millis()));
+        KeyChange change = new KeyChange.SetState(to, call.request().reason(), target.changedMillis());
         return explained(
-                        target.admin()
-                                .keyStates()
-                                .change(
-                                        target.slot(),
-                                        target.key(),
-                                        change,
-                                        target.changedMillis(),
-                                        call.deadlineNanos()),
+                        target.hsm()
+                                .ask(
+                                        Call.withoutSession(call.principal(), call.deadlineNanos()),
+                                        new KeyRequest.Change(KeyScope.of(target.slot()), target.key(), change)),
                         to)
-                .then(keys -> RouteResult.of(new StateChanged(
-                        to.word(), keys.stream().map(KeyEntry::handle).collect(Collectors.joining(",")))));
+                .then(changed -> RouteResult.of(new StateChanged(
+                        to.word(),
+                        changed.objects().stream().map(KeyEntry::handle).collect(Collectors.joining(",")))));
     }
 
     private static <T> RouteResult<T> explained(Outcome<T> outcome, KeyState to) {

@@ -1,20 +1,18 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.actors.edge.object.RotationService;
-import io.craton.hsm.actors.view.KeySummary;
 import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationRefusal;
-import io.craton.hsm.core.rotation.RotationSchedule;
-import io.craton.hsm.core.token.RotationCommand;
-import io.craton.hsm.core.token.RotationCommand.Staging;
-import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.RouteResult;
@@ -31,13 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the version that the call names
  */
-record RotatedKey(
-        NodeAccess node,
-        RotationService service,
-        TokenAccess access,
-        ObjectSummary key,
-        List<KeySummary> versions,
-        KeyUser by) {
+record RotatedKey(NodeAccess node, TokenAccess access, ObjectSummary key, Key whole) {
+
     private static final long DEFAULT_OVERLAP_MILLIS = TimeUnit.DAYS.toMillis(7);
 
     /** A key has a limited number of versions, and shorter intervals would soon use them up. */
@@ -68,15 +61,19 @@ record RotatedKey(
         return overlap(request.overlap())
                 .then(overlap -> RouteResult.of(new Step(
                         how + name() + (staging == Staging.ALWAYS ? "" : withOverlap(overlap)),
-                        () -> RotationResource.result(service.rotate(
-                                        access.slot(), key.object(), overlap, staging, by, access.deadlineNanos()))
-                                .then(after -> rotated(after.versions(), losing)))));
+                        () -> access.askAboutKeys(_ -> new KeyRequest.Rotate(
+                                        access.session().handle(),
+                                        key.object(),
+                                        whole.selectedVersion().number(),
+                                        overlap,
+                                        staging))
+                                .then(after -> rotated(after.key().orElse(whole), losing)))));
     }
 
     RouteResult<Step> complete(RotationResource.CompleteRequest request) {
-        Optional<KeySummary> staged = inStage(versions, KeyVersion.Stage.STAGED);
+        Optional<Key.Version> staged = whole.inStage(Key.Stage.STAGED);
         if (staged.isEmpty()) {
-            return RouteResult.refused(ProblemKind.CONFLICT, RotationRefusal.NOT_STAGED.text());
+            return RouteResult.refused(ProblemKind.CONFLICT, KeyRefusal.NOT_STAGED.text());
         }
         boolean force = Boolean.TRUE.equals(request.force());
         return losingAtCompletion(staged.get())
@@ -85,10 +82,11 @@ record RotatedKey(
                                 .then(overlap -> RouteResult.of(new Step(
                                         (force ? "Force version " : "Promote version ")
                                                 + staged.get().number() + " (handle "
-                                                + KeyEntry.handle(staged.get().key()) + ") of " + name()
+                                                + KeyEntry.handle(staged.get().handle()) + ") of " + name()
                                                 + withOverlap(overlap),
-                                        () -> change(new RotationCommand.Complete(
-                                                        staged.get().key(), overlap, force, by))
+                                        () -> change(
+                                                        staged.get().handle(),
+                                                        new KeyChange.CompleteRotation(overlap, force))
                                                 .then(after -> rotated(after, losing)))))
                         : RouteResult.refused(
                                 ProblemKind.CONFLICT,
@@ -109,33 +107,30 @@ record RotatedKey(
                                         (isStaged ? "Stage a new version of " : "Rotate ") + name() + " every "
                                                 + Periods.text(every) + ", first after " + Periods.text(first) + ","
                                                 + withOverlap(overlap),
-                                        () -> change(new RotationCommand.SetSchedule(
-                                                        key.object(), every, overlap, isStaged, first))
+                                        () -> change(
+                                                        key.object(),
+                                                        new KeyChange.SetSchedule(every, overlap, isStaged, first))
                                                 .then(after -> result(
                                                         after,
                                                         "Schedule set."
-                                                                + VersionList.schedule(after)
+                                                                + after.schedule()
                                                                         .map(it -> " The next rotation is due at "
                                                                                 + Periods.time(it.dueMillis()) + ".")
                                                                         .orElse(""))))))));
     }
 
     RouteResult<Step> unschedule() {
-        ObjectHandle current =
-                inStage(versions, KeyVersion.Stage.CURRENT).map(KeySummary::key).orElse(key.object());
         return RouteResult.of(new Step(
                 "Remove the rotation schedule of " + name(),
-                () -> change(new RotationCommand.RemoveSchedule(current))
-                        .then(after -> VersionList.schedule(after).isEmpty()
+                () -> change(key.object(), new KeyChange.RemoveSchedule())
+                        .then(after -> after.schedule().isEmpty()
                                 ? result(after, "The key has no rotation schedule now.")
                                 : RouteResult.refused(
                                         ProblemKind.CONFLICT, "The key has just been rotated. Try again."))));
     }
 
     private RouteResult<Long> overlap(@Nullable String text) {
-        long usual = VersionList.schedule(versions)
-                .map(RotationSchedule::overlapMillis)
-                .orElse(DEFAULT_OVERLAP_MILLIS);
+        long usual = whole.schedule().map(RotationSchedule::overlapMillis).orElse(DEFAULT_OVERLAP_MILLIS);
         return Periods.millis("overlap", text, usual, 0, RotationSchedule.MAX_MILLIS);
     }
 
@@ -147,13 +142,9 @@ record RotatedKey(
         return " with an overlap of " + Periods.text(millis);
     }
 
-    private RouteResult<List<KeySummary>> change(RotationCommand command) {
-        return RotationResource.result(service.change(access.slot(), command, access.deadlineNanos()))
-                .then(after -> RouteResult.of(after.versions()));
-    }
-
-    private static Optional<KeySummary> inStage(List<KeySummary> versions, KeyVersion.Stage stage) {
-        return versions.stream().filter(it -> it.stage() == stage).findFirst();
+    private RouteResult<Key> change(ObjectHandle part, KeyChange change) {
+        return access.askAboutKeys(scope -> new KeyRequest.Change(scope, part, change))
+                .then(after -> RouteResult.of(after.key().orElse(whole)));
     }
 
     private Attributes anySuccessor() {
@@ -162,10 +153,10 @@ record RotatedKey(
         return successor.build();
     }
 
-    private RouteResult<List<String>> losingAtCompletion(KeySummary staged) {
-        return inStage(versions, KeyVersion.Stage.CURRENT)
-                .map(current -> access.object(current.key())
-                        .then(before -> access.object(staged.key())
+    private RouteResult<List<String>> losingAtCompletion(Key.Version staged) {
+        return whole.inStage(Key.Stage.CURRENT)
+                .map(current -> access.object(current.handle())
+                        .then(before -> access.object(staged.handle())
                                 .then(after -> RouteResult.of(losing(before.attributes(), after.attributes())))))
                 .orElseGet(() -> RouteResult.of(List.of()));
     }
@@ -186,18 +177,21 @@ record RotatedKey(
                 + TokenWords.clause("affected:", applications) + ".";
     }
 
-    private RouteResult<RotationResult> rotated(List<KeySummary> after, List<String> losing) {
-        KeySummary newest = after.getLast();
-        String version = "Version " + newest.number() + " (handle " + KeyEntry.handle(newest.key()) + ")";
+    private RouteResult<RotationResult> rotated(Key after, List<String> losing) {
+        Key.Version newest = after.versions().getLast();
+        String version = "Version " + newest.number() + " (handle " + KeyEntry.handle(newest.handle()) + ")";
         String grants = losing.isEmpty() ? "" : " " + notGranted(losing);
-        Optional<KeySummary> before =
-                after.stream().filter(it -> it.number() < newest.number()).reduce((_, later) -> later);
-        if (newest.stage() == KeyVersion.Stage.STAGED) {
+        Optional<Key.Version> before = after.versions().stream()
+                .filter(it -> it.number() < newest.number())
+                .reduce((_, later) -> later);
+        if (newest.stage() == Key.Stage.STAGED) {
             return result(
                     after,
                     version + " is staged, and applications still use the current version."
-                            + (before.filter(KeySummary::hasCertificate).isPresent() ? " It needs a certificate." : "")
-                            + (before.filter(it -> it.attributes().flag(AttributeType.TRUSTED))
+                            + (before.filter(it -> !it.certificates().isEmpty()).isPresent()
+                                    ? " It needs a certificate."
+                                    : "")
+                            + (before.filter(it -> it.main().attributes().flag(AttributeType.TRUSTED))
                                             .isPresent()
                                     ? " The security officer must mark it as trusted."
                                     : "")
@@ -209,7 +203,7 @@ record RotatedKey(
                 version + " is now current." + before.map(RotatedKey::fate).orElse("") + grants);
     }
 
-    private static String fate(KeySummary previous) {
+    private static String fate(Key.Version previous) {
         return " Version " + previous.number()
                 + previous.endMillis()
                         .filter(_ -> previous.state() == KeyState.ACTIVE)
@@ -218,8 +212,8 @@ record RotatedKey(
                 + ".";
     }
 
-    private RouteResult<RotationResult> result(List<KeySummary> after, String words) {
-        VersionList.VersionEntry newest = VersionList.entry(after.getLast());
+    private RouteResult<RotationResult> result(Key after, String words) {
+        VersionList.VersionEntry newest = VersionList.entry(after.versions().getLast());
         return RouteResult.of(
                 new RotationResult(access.slot().value(), newest.key(), newest.version(), newest.stage(), words));
     }

@@ -1,17 +1,12 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.rotation.RotationRefusal;
-import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.TokenSessions;
 import io.craton.hsm.ops.route.token.TokenWords;
 import java.util.List;
@@ -65,7 +60,7 @@ public final class RotationResource {
                         AdminOperation.KEY_VERSIONS,
                         Route.Nothing.class,
                         VersionList.class,
-                        call -> withKey(call, key -> RouteResult.of(VersionList.of(key.versions())))),
+                        call -> withKey(call, key -> RouteResult.of(VersionList.of(key.whole())))),
                 change(AdminOperation.KEY_ROTATE, RotateRequest.class, RotatedKey::rotate),
                 change(AdminOperation.KEY_ROTATION_COMPLETE, CompleteRequest.class, RotatedKey::complete),
                 change(AdminOperation.KEY_ROTATION_SET, ScheduleRequest.class, RotatedKey::schedule),
@@ -94,7 +89,7 @@ public final class RotationResource {
                                         token -> it.words() + " in " + token.name()))));
     }
 
-    /** The leader acts without a session, so this is where the PIN is required. */
+    /** The token asks for the PIN only if a part of the key is private. */
     private static RouteResult<Boolean> asUser(RotatedKey key) {
         return key.access().session().login().equals(Optional.of(io.craton.hsm.core.id.Role.USER))
                 ? RouteResult.of(true)
@@ -102,29 +97,11 @@ public final class RotationResource {
     }
 
     private <R> RouteResult<R> withKey(ApiCall<?> call, Function<RotatedKey, RouteResult<R>> next) {
-        KeyUser by = KeyUser.of(call.principal().caller());
-        return service(node)
-                .then(service -> TokenAccess.of(
-                        node,
-                        sessions,
-                        call,
-                        access -> access.object(call.parameter("key"))
-                                .then(key -> result(
-                                                service.versions(access.slot(), key.object(), access.deadlineNanos()))
-                                        .then(found -> next.apply(
-                                                new RotatedKey(node, service, access, key, found.versions(), by))))));
-    }
-
-    static RouteResult<RotationService> service(NodeAccess node) {
-        return node.rotation().map(RouteResult::of).orElseGet(ServingNode::unavailable);
-    }
-
-    static <T> RouteResult<T> result(RotationService.Reply<T> reply) {
-        return switch (reply) {
-            case RotationService.Reply.Done<T>(T value) -> RouteResult.of(value);
-            case RotationService.Reply.Refused<T>(RotationRefusal reason) ->
-                RouteResult.refused(ProblemKind.CONFLICT, reason.text());
-            case RotationService.Reply.Failed<T>(Fault fault) -> new RouteResult.Refused<>(Problem.of(fault));
-        };
+        return TokenAccess.withKey(
+                node,
+                sessions,
+                call,
+                (access, key) ->
+                        access.key(key.object()).then(found -> next.apply(new RotatedKey(node, access, key, found))));
     }
 }

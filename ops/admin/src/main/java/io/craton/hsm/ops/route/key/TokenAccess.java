@@ -8,12 +8,17 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.usage.KeyStatistics;
@@ -79,6 +84,20 @@ public record TokenAccess(
         return RouteResult.of(
                 session.use(principal, deadlineNanos, call -> hsm.ask(call, request.apply(session.handle()))),
                 Function.identity());
+    }
+
+    public <R> RouteResult<R> askAboutKeys(Function<KeyScope, KeyRequest<R>> request) {
+        return session.use(principal, deadlineNanos, call -> {
+            Outcome<R> outcome = hsm.ask(call, request.apply(KeyScope.of(session.handle())));
+            return call.rules()
+                    .keyRefusal()
+                    .map(reason -> RouteResult.<R>refused(ProblemKind.CONFLICT, reason.text()))
+                    .orElseGet(() -> RouteResult.of(outcome, Function.identity()));
+        });
+    }
+
+    public RouteResult<Key> key(ObjectHandle part) {
+        return askAboutKeys(scope -> new KeyRequest.Find(scope, new KeySelector.WithHandle(part)));
     }
 
     public RouteResult<TokenDescription> token() {

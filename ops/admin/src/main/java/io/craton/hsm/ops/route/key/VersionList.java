@@ -1,15 +1,12 @@
 package io.craton.hsm.ops.route.key;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.actors.view.KeySummary;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.rotation.KeyVersion;
-import io.craton.hsm.core.rotation.RotationSchedule;
 import io.craton.hsm.ops.route.Periods;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +38,10 @@ record VersionList(List<VersionEntry> versions, @Nullable ScheduleEntry schedule
     /** @param staged whether every new version waits for an operator */
     record ScheduleEntry(String every, String overlap, boolean staged, String nextAt) {}
 
-    static VersionList of(List<KeySummary> versions) {
+    static VersionList of(Key key) {
         return new VersionList(
-                versions.stream().map(VersionList::entry).toList(),
-                schedule(versions)
+                key.versions().stream().map(VersionList::entry).toList(),
+                key.schedule()
                         .map(it -> new ScheduleEntry(
                                 Periods.text(it.everyMillis()),
                                 Periods.text(it.overlapMillis()),
@@ -53,22 +50,16 @@ record VersionList(List<VersionEntry> versions, @Nullable ScheduleEntry schedule
                         .orElse(null));
     }
 
-    static Optional<RotationSchedule> schedule(List<KeySummary> versions) {
-        return versions.stream()
-                .flatMap(it -> it.version().flatMap(KeyVersion::schedule).stream())
-                .findFirst();
-    }
-
-    static VersionEntry entry(KeySummary key) {
-        ObjectName name = ObjectName.of(key.attributes());
+    static VersionEntry entry(Key.Version key) {
+        ObjectName name = ObjectName.of(key.main().attributes());
         return new VersionEntry(
                 key.number(),
-                KeyEntry.handle(key.key()),
+                KeyEntry.handle(key.handle()),
                 name.label(),
                 name.id(),
                 key.stage().name().toLowerCase(Locale.ROOT),
                 key.state().word(),
-                key.hasCertificate(),
+                !key.certificates().isEmpty(),
                 key.totals().created().map(KeyEntry::time).orElse(null),
                 key.endMillis()
                         .filter(_ -> key.state() == KeyState.ACTIVE)

@@ -2,6 +2,8 @@ package io.craton.hsm.ops.route.token;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -57,10 +59,12 @@ public final class StatefulSigningResource {
     private RouteResult<StatefulSigningView> ask(ApiCall<?> call, Optional<Boolean> change) {
         return SlotResource.inSlot(
                 call,
-                slot -> ServingNode.admin(
+                slot -> ServingNode.hsm(
                         node,
-                        admin -> RouteResult.of(
-                                admin.keyLimits().statefulSigning(slot, change, call.deadlineNanos()),
+                        hsm -> RouteResult.of(
+                                hsm.ask(
+                                        Call.withoutSession(call.principal(), call.deadlineNanos()),
+                                        new KeyRequest.StatefulSigning(slot, change)),
                                 isOn -> new StatefulSigningView(
                                         isOn,
                                         StatefulSigning.RISK,

@@ -3,15 +3,13 @@ package io.craton.hsm.ops.route.transfer;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.actors.admin.KeyLimitService;
-import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.MerkleHash;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -77,11 +75,8 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
                             .then(_ -> isCopy()
                                     ? RouteResult.of(about)
                                     : limits(about, type.equals(StatementFormat.KEY_USAGE)))
-                            .then(_ -> RouteResult.of(
-                                    access.admin()
-                                            .keyStates()
-                                            .duplicates(access.slot(), key.object(), access.deadlineNanos()),
-                                    duplicates -> protection(about, duplicates)))
+                            .then(_ -> access.key(key.object()))
+                            .then(found -> RouteResult.of(protection(about, found.selectedVersion())))
                             .then(_ -> RouteResult.of(claims));
                 }));
     }
@@ -110,10 +105,10 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
     }
 
     /** PKCS#11 lets a derived key inherit the history of its base key, although the other party knows its value. */
-    private ObjectNode protection(ObjectNode about, TokenReply.DuplicatesRead duplicates) {
+    private ObjectNode protection(ObjectNode about, Key.Version duplicates) {
         Attributes attributes = key.attributes();
         String origin = origin(attributes);
-        boolean isInBackup = isInBackup(duplicates.backedUpTo());
+        boolean isInBackup = duplicates.isInBackup();
         boolean isConfined = origin.equals("generated") && !isInBackup;
         boolean isAlone = !isCopy() && !duplicates.hasCopies();
         about.put("origin", origin)
@@ -136,12 +131,6 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
 
     private boolean isCopy() {
         return key.attributes().has(AttributeType.VENDOR_COPY_OF);
-    }
-
-    /** Any older object may have the value of a copy. Backups leave out stateful keys. */
-    private boolean isInBackup(Optional<ObjectHandle> backedUpTo) {
-        return !key.attributes().keyType().orElseThrow().isStateful()
-                && (isCopy() ? backedUpTo.isPresent() : Duplicates.isInBackup(key.object(), backedUpTo));
     }
 
     /** These attributes bind only this object, so they describe the key only if no other object has its value. */
@@ -179,31 +168,34 @@ record KeyClaims(TokenAccess access, ObjectSummary key, ClusterLogs logs) {
 
     private RouteResult<ObjectNode> limits(ObjectNode about, boolean withCounts) {
         ArrayNode limits = about.putArray("limits");
-        KeyLimitService service = access.admin().keyLimits();
-        return RouteResult.of(service.status(access.slot(), key.object(), access.deadlineNanos()), status -> {
-            for (Limit limit : status.limits().limits()) {
-                ObjectNode entry = limits.addObject()
-                        .put("operation", limit.operation().label())
-                        .put("period", limit.isDaily() ? "day" : "total")
-                        .put("max", limit.max());
-                if (withCounts) {
-                    entry.put("used", status.used(limit))
-                            .put("reserved", status.reserved(limit))
-                            .put("blocked", status.count(limit.operation()).isBlocked());
-                }
-                if (withCounts && limit.isDaily()) {
-                    entry.put("day", LocalDate.ofEpochDay(status.day()).toString());
-                }
-            }
-            if (withCounts && status.limits().oneTimeKeys() > 0) {
-                // Strings, because many JSON parsers round numbers above 2^53.
-                about.putObject("oneTimeKeys")
-                        .put("max", Long.toString(status.limits().oneTimeKeys()))
-                        .put("used", Long.toString(status.oneTimeKeysUsed()))
-                        .put("blocked", status.isIndexLost());
-            }
-            return about;
-        });
+
+        return access.askAboutKeys(scope -> new KeyRequest.ReadLimits(scope, key.object()))
+                .then(status -> {
+                    for (Limit limit : status.limits().limits()) {
+                        ObjectNode entry = limits.addObject()
+                                .put("operation", limit.operation().label())
+                                .put("period", limit.isDaily() ? "day" : "total")
+                                .put("max", limit.max());
+                        if (withCounts) {
+                            entry.put("used", status.used(limit))
+                                    .put("reserved", status.reserved(limit))
+                                    .put(
+                                            "blocked",
+                                            status.count(limit.operation()).isBlocked());
+                        }
+                        if (withCounts && limit.isDaily()) {
+                            entry.put("day", LocalDate.ofEpochDay(status.day()).toString());
+                        }
+                    }
+                    if (withCounts && status.limits().oneTimeKeys() > 0) {
+                        // Strings, because many JSON parsers round numbers above 2^53.
+                        about.putObject("oneTimeKeys")
+                                .put("max", Long.toString(status.limits().oneTimeKeys()))
+                                .put("used", Long.toString(status.oneTimeKeysUsed()))
+                                .put("blocked", status.isIndexLost());
+                    }
+                    return RouteResult.of(about);
+                });
     }
 
     private void creation(ObjectNode about, UserAndTime created) {

@@ -19,15 +19,21 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -38,10 +44,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
-import io.craton.hsm.core.rotation.KeyVersion;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.EncryptionLedger;
-import io.craton.hsm.core.token.KeyLifecycles;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
@@ -227,10 +231,10 @@ class TokenBackupTest {
             return ask(new HsmRequest.Sign(session, use, Input.of(new byte[32])));
         }
 
-        List<KeyVersion> versions() {
+        List<VersionRecord> versions() {
             WholeTokens tokens = keys.node().tokenBackups().orElseThrow().tokens();
             TokenState state = value(tokens.read(session.slot(), application.application(), deadline()));
-            return List.copyOf(state.lifecycles().rotations().versions().values());
+            return List.copyOf(state.lifecycles().versions().versions().values());
         }
 
         Attributes attributes(String label) {
@@ -273,7 +277,12 @@ class TokenBackupTest {
         User before = new User(DEMO);
         ObjectHandle limited = before.key("limited");
         value(before.ask(new HsmRequest.CopyObject(before.session, before.key("suspended"), label("copy"))));
-        value(admin.keyLimits().change(DEMO, limited, limit(Optional.empty()), deadline()));
+        value(keys.token()
+                .service()
+                .ask(
+                        Call.withoutSession(Principal.operator("anne"), deadline()),
+                        new KeyRequest.Change(
+                                KeyScope.of(DEMO), limited, new KeyChange.SetLimits(limit(Optional.empty())))));
         value(before.sign("limited"));
         done(keys.api.ask(
                 keys.caller,
@@ -298,7 +307,14 @@ class TokenBackupTest {
         assertThat(after.sign("copy")).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
         assertThat(after.sign("limited")).isEqualTo(Outcome.refused(Fault.KEY_EXHAUSTED));
         assertThat(after.key("limited")).isGreaterThan(limited);
-        value(admin.keyLimits().change(DEMO, after.key("limited"), limit(Optional.of(99L)), deadline()));
+        value(keys.token()
+                .service()
+                .ask(
+                        Call.withoutSession(Principal.operator("anne"), deadline()),
+                        new KeyRequest.Change(
+                                KeyScope.of(DEMO),
+                                after.key("limited"),
+                                new KeyChange.SetLimits(limit(Optional.of(99L))))));
         value(after.sign("limited"));
     }
 
@@ -307,16 +323,16 @@ class TokenBackupTest {
         String first = keys.generate("ed25519", "key");
         done(keys.call(AdminOperation.KEY_ROTATION_SET, first, Map.of("every", "90d")));
         done(keys.call(AdminOperation.KEY_ROTATE, first, Map.of("overlap", "2d")));
-        List<KeyVersion> before = new User(DEMO).versions();
+        List<VersionRecord> before = new User(DEMO).versions();
         byte[] file = file(done(backUp(WITH_PASSPHRASE)));
         deleteToken();
 
         done(restore(file, DEMO, WITH_PASSPHRASE));
 
         User user = new User(DEMO);
-        List<KeyVersion> after = user.versions();
-        assertThat(after).extracting(KeyVersion::key).containsExactly(user.key("key.v1"), user.key("key"));
-        assertThat(after).extracting(KeyVersion::series).containsOnly(user.key("key.v1"));
+        List<VersionRecord> after = user.versions();
+        assertThat(after).extracting(VersionRecord::key).containsExactly(user.key("key.v1"), user.key("key"));
+        assertThat(after).extracting(VersionRecord::series).containsOnly(user.key("key.v1"));
         assertThat(after.getLast().schedule())
                 .isPresent()
                 .isEqualTo(before.getLast().schedule());

@@ -4,17 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.actors.edge.object.RotationService;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -26,13 +33,15 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
-import io.craton.hsm.core.rotation.RotationRefusal;
-import io.craton.hsm.core.token.RotationCommand;
-import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.ops.audit.AuditedHsm;
+import io.craton.hsm.ops.audit.KeyUses;
 import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.audit.RecordNames;
+import io.craton.hsm.ops.audit.Recorder;
 import io.craton.hsm.ops.monitor.RotationScheduler;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +59,13 @@ class RotationTest {
     private static final SlotId SLOT = new SlotId(0);
 
     private final KeyFixture keys = new KeyFixture();
-    private final RotationService service = keys.token().rotation();
     private final MemoryTrail trail = new MemoryTrail();
-    private final RotationScheduler scheduler =
-            new RotationScheduler(() -> Optional.of(service), trail.operators(), true, Runnable::run, 0);
+    private final HsmService hsm = new AuditedHsm(
+            keys.token().service(),
+            new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true)));
+    private final RotationScheduler.Tokens tokens =
+            new RotationScheduler.Tokens(hsm, keys.token().admin()::tokenSlots);
+    private final RotationScheduler scheduler = new RotationScheduler(() -> Optional.of(tokens), Runnable::run, 0);
     private long rounds;
 
     @AfterEach
@@ -112,14 +124,8 @@ class RotationTest {
                 .boxed()
                 .gather(Gatherers.mapConcurrent(
                         4,
-                        _ -> service.rotate(
-                                        SLOT,
-                                        handle(key),
-                                        0,
-                                        RotationCommand.Staging.IF_NEEDED,
-                                        new KeyUser("anne", true),
-                                        deadline())
-                                instanceof RotationService.Reply.Done))
+                        _ -> keys.ask(session -> new KeyRequest.Rotate(session, handle(key), 1, 0, Staging.IF_NEEDED))
+                                .isDone()))
                 .toList();
 
         assertThat(accepted).containsOnlyOnce(true);
@@ -168,11 +174,8 @@ class RotationTest {
         keys.generate("ec", "tls.v1");
 
         assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("Another object has the label");
-        assertThat(refusal(
-                        AdminOperation.KEY_ROTATE,
-                        keys.show(key).at("/objects/1/object").asText(),
-                        Map.of()))
-                .contains("Only private and secret keys");
+        String publicKey = keys.show(key).at("/objects/1/object").asText();
+        assertThat(refusal(AdminOperation.KEY_ROTATE, publicKey, Map.of())).contains("Another object has the label");
         assertThat(refusal(AdminOperation.KEY_ROTATE, keys.generate("aes", ""), Map.of()))
                 .contains("needs a label");
         assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of("overlap", "3661d")))
@@ -204,8 +207,13 @@ class RotationTest {
         String key = keys.generate("aes", "data");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "overlap", "1d")));
         poll();
-        assertThat(service.rotateIfDue(SLOT, handle(key), deadline()))
-                .isEqualTo(new RotationService.Reply.Refused<>(RotationRefusal.NOT_DUE));
+        Call early = Call.withoutSession(Principal.NODE, deadline());
+        assertThat(keys.token()
+                        .service()
+                        .ask(early, new KeyRequest.RotateIfDue(SLOT, handle(key)))
+                        .isDone())
+                .isFalse();
+        assertThat(early.rules().keyRefusal()).contains(KeyRefusal.NOT_DUE);
 
         keys.logOut();
         keys.token().clockOffset(Duration.ofDays(100));
@@ -250,6 +258,24 @@ class RotationTest {
     }
 
     @Test
+    void destroysAKeyWhenItsDeletionIsDueWithoutALogin() {
+        String key = keys.generate("ec", "old");
+        rotate(key, Map.of());
+        KeyChange deletion = new KeyChange.ScheduleDeletion(TimeUnit.DAYS.toMillis(7));
+        value(keys.ask(session -> new KeyRequest.Change(KeyScope.of(session), handle(key), deletion)));
+        keys.logOut();
+        poll();
+        assertThat(keys.token().token(SLOT).objects()).isEqualTo(4);
+
+        keys.token().clockOffset(Duration.ofDays(8));
+        poll();
+
+        assertThat(keys.token().token(SLOT).objects()).isZero();
+        assertThat(trail.awaited).singleElement().asString().contains("NODE", "DestroyKey");
+        assertThat(scheduler.findings()).isEmpty();
+    }
+
+    @Test
     void doesNotRotateWithoutAnAuditRecord() {
         String key = keys.generate("aes", "data");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "first", "0")));
@@ -265,9 +291,7 @@ class RotationTest {
     void asksNoTokenWhileNothingChangesOrIsDue() {
         AtomicInteger started = new AtomicInteger();
         RotationScheduler idle = new RotationScheduler(
-                () -> Optional.of(service),
-                trail.operators(),
-                true,
+                () -> Optional.of(tokens),
                 round -> {
                     started.incrementAndGet();
                     round.run();

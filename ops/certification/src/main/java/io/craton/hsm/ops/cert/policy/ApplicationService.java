@@ -88,6 +88,12 @@ enum ApplicationService {
             "GetAttributes",
             "GetPublicAttributes",
             "FindObjects"),
+    LIFECYCLE(
+            "Manage the lifecycle of keys",
+            "Lists, rotates, suspends, limits and destroys keys, and adds versions and certificates to them",
+            Set.of(),
+            Map.of(SECRET_KEY, "GWZ", PRIVATE_KEY, "GWZ", PUBLIC_KEY, "GRWZ", DATA_KEY, "E", DRBG_STATE, "E"),
+            "AboutKeys"),
     GENERATE(
             "Generate keys",
             "Generates secret keys and key pairs",
@@ -208,7 +214,8 @@ enum ApplicationService {
             case INITIALISE -> List.of(PolicyTables.TOKEN_OFFICER);
             case SHOW_STATUS, SESSIONS, LOG_IN, SET_PIN, OBJECTS, DIGEST, RANDOM ->
                 List.of(PolicyTables.USER, PolicyTables.TOKEN_OFFICER);
-            case GENERATE, SIGN, RECOVER, ENCRYPT, TRANSPORT, ENCAPSULATE, DERIVE -> List.of(PolicyTables.USER);
+            case LIFECYCLE, GENERATE, SIGN, RECOVER, ENCRYPT, TRANSPORT, ENCAPSULATE, DERIVE ->
+                List.of(PolicyTables.USER);
         };
     }
 }

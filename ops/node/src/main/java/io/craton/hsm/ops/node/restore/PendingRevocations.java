@@ -19,11 +19,18 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.KeyUser;
@@ -58,6 +65,7 @@ import org.slf4j.LoggerFactory;
  */
 public record PendingRevocations(
         AdminService admin,
+        HsmService hsm,
         ApplicationService applications,
         OperatorSettingsService operators,
         OperatorRegister signIns,
@@ -176,8 +184,13 @@ public record PendingRevocations(
                 it.to(),
                 "revoked or destroyed after the backup that was restored",
                 new UserAndTime(new KeyUser(AUTHOR.toString(), true), atMillis));
-        if (admin.keyStates().repeat(new SlotId(it.slot()), it.key(), change, deadlineNanos)
-                        instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+        if (hsm.ask(
+                                Call.withoutSession(Principal.NODE, deadlineNanos),
+                                new KeyRequest.Change(
+                                        KeyScope.of(new SlotId(it.slot())),
+                                        it.key(),
+                                        new KeyChange.RepeatState(change)))
+                        instanceof Outcome.Refused<KeyChanged>(Fault fault)
                 && fault != Fault.SLOT_ID_INVALID) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
         }

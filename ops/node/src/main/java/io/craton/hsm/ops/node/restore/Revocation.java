@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A change that took access away, as the audit log has it. */
@@ -51,6 +52,13 @@ sealed interface Revocation {
         if (record.operation().equals("DestroyObject")) {
             return keys(record, "object", KeyState.SUSPENDED);
         }
+        if (record.operation().equals("DestroyKey")) {
+            return keys(record, "objects", KeyState.SUSPENDED);
+        }
+        Optional<KeyState> stopped = newState(record).filter(state -> state != KeyState.ACTIVE);
+        if (stopped.isPresent()) {
+            return keys(record, "objects", stopped.get());
+        }
         return switch (AdminOperation.named(record.operation()).orElse(null)) {
             case KEY_SUSPEND -> keys(record, "objects", KeyState.SUSPENDED);
             case KEY_DEACTIVATE -> keys(record, "objects", KeyState.DEACTIVATED);
@@ -85,6 +93,9 @@ sealed interface Revocation {
     static List<Revocation> liftedBy(AuditRecord record, boolean isInBackup) {
         JsonNode details = record.details();
         String name = details.path("name").asText();
+        if (newState(record).equals(Optional.of(KeyState.ACTIVE))) {
+            return keys(record, "objects", KeyState.SUSPENDED);
+        }
         return switch (AdminOperation.named(record.operation()).orElse(null)) {
             case KEY_ACTIVATE -> keys(record, "objects", KeyState.SUSPENDED);
             case APPLICATION_GRANT ->
@@ -110,6 +121,14 @@ sealed interface Revocation {
     private static List<Revocation> pin(AuditRecord record) {
         return List.of(new OfApplicationPin(
                 record.slot(), record.details().path("application").asText()));
+    }
+
+    /** The state that a request to a token has set. Applications leave no other record of it. */
+    private static Optional<KeyState> newState(AuditRecord record) {
+        return Stream.of(KeyState.ACTIVE, KeyState.SUSPENDED, KeyState.DEACTIVATED, KeyState.COMPROMISED)
+                .filter(state -> record.operation().equals("SetKeyState")
+                        && state.word().equals(record.details().path("state").asText()))
+                .findFirst();
     }
 
     private static List<Revocation> keys(AuditRecord record, String detail, KeyState to) {

@@ -30,6 +30,7 @@ import io.craton.hsm.crypto.custody.KeyMaterial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -75,8 +76,15 @@ public final class ObjectFactory {
     }
 
     public Outcome<List<ObjectHandle>> createAll(Call call, SessionHandle session, List<Template> templates) {
-        if (templates.isEmpty()
-                || templates.size() > HsmRequest.CreateObjects.MAX_OBJECTS
+        return templates.isEmpty()
+                ? Outcome.refused(Fault.ARGUMENTS_BAD)
+                : withDrafts(call, session, templates, drafts -> placement.place(call, session, drafts));
+    }
+
+    /** Checks and imports token objects, and passes them to {@code store}. The caller still owns the templates. */
+    <T> Outcome<T> withDrafts(
+            Call call, SessionHandle session, List<Template> templates, Function<List<Draft>, Outcome<T>> store) {
+        if (templates.size() > HsmRequest.CreateObjects.MAX_OBJECTS
                 || !templates.stream().allMatch(it -> it.attributes().flag(AttributeType.TOKEN))) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
@@ -86,7 +94,7 @@ public final class ObjectFactory {
             for (Template template : templates) {
                 drafted = drafted.flatMap(_ -> drafted(call, session, template)).map(drafts::add);
             }
-            return drafted.flatMap(_ -> placement.place(call, session, drafts));
+            return drafted.flatMap(_ -> store.apply(drafts));
         } finally {
             drafts.forEach(Draft::close);
         }
@@ -226,8 +234,7 @@ public final class ObjectFactory {
     public Outcome<ObjectHandle> copy(Call call, SessionHandle session, ObjectHandle source, Template changes) {
         return access.open(call, session, source)
                 .flatMap(resolved -> registry.session(call, session)
-                        .flatMap(here -> access.grants()
-                                .checkCopy(call, here, resolved.object().attributes()))
+                        .flatMap(here -> access.grants().checkCopy(call, here, resolved.object()))
                         .flatMap(_ -> ObjectRules.copied(resolved.object().attributes(), changes))
                         .flatMap(attributes ->
                                 access.states().mayBecome(call, session.slot(), resolved.object(), attributes))

@@ -7,7 +7,7 @@ import io.craton.hsm.actors.edge.session.GrantChecks;
 import io.craton.hsm.actors.edge.session.ReplicaObjects;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
-import io.craton.hsm.core.access.RelatedObjects;
+import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -20,6 +20,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,9 +88,12 @@ public final class ObjectFinder {
         SlotId slot = session.handle().slot();
         return replica.of(call, slot).flatMap(objects -> {
             Stream<ObjectHandle> ofToken = objects.entrySet().stream()
-                    .filter(entry -> entry.getValue().attributes().matches(wanted))
-                    .filter(entry -> RelatedObjects.isVisible(
-                            call.access().policy(), slot, entry.getValue().attributes(), GrantChecks.among(objects)))
+                    .filter(entry -> matches(entry.getValue().attributes(), wanted))
+                    .filter(entry -> PartGrants.isVisible(
+                            call.access().policy(),
+                            slot,
+                            entry.getValue().attributes(),
+                            () -> GrantChecks.holders(entry.getValue(), objects)))
                     .map(Map.Entry::getKey);
             Stream<ObjectHandle> ofSessions = registry.residencies().sessionsOf(call.application(), slot).stream()
                     .flatMap(owner -> handles(owner.matching(wanted), object -> !object.needsMajority()));
@@ -99,6 +103,15 @@ public final class ObjectFinder {
                     ? Outcome.refused(Fault.NO_MAJORITY)
                     : Outcome.done(found);
         });
+    }
+
+    /** See {@link io.craton.hsm.core.token.TokenKeys#matches}. The replica's keys state their versions. */
+    private static boolean matches(Attributes object, Attributes wanted) {
+        return object.matches(wanted)
+                || (VersionLabels.namesVersion(wanted)
+                        && object.number(AttributeType.VENDOR_KEY_VERSION)
+                                .filter(version -> VersionLabels.matchesByName(object, version, wanted))
+                                .isPresent());
     }
 
     private static FoundObjects page(

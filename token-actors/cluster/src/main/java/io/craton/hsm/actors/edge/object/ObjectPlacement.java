@@ -17,6 +17,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.usage.KeyUser;
@@ -33,6 +34,7 @@ public final class ObjectPlacement {
     private final SessionRegistry registry;
     private final SessionService sessions;
     private final ObjectUids uids;
+    private final KeyIds ids;
     private final Sealer transit;
     private final Sealer kept;
 
@@ -45,6 +47,7 @@ public final class ObjectPlacement {
         this.registry = registry;
         this.sessions = sessions;
         this.uids = new ObjectUids(crypto);
+        this.ids = new KeyIds(crypto);
         this.transit = transit;
         this.kept = kept;
     }
@@ -66,7 +69,8 @@ public final class ObjectPlacement {
     }
 
     /** Seals and stores the drafts, which must all be token objects or all session objects. */
-    Outcome<List<ObjectHandle>> place(Call call, SessionHandle session, List<Draft> drafts) {
+    Outcome<List<ObjectHandle>> place(Call call, SessionHandle session, List<Draft> given) {
+        List<Draft> drafts = call.rules().needsFreeName() ? ids.completed(given) : given;
         if (call.remainingNanos() == 0) {
             // The caller sees a failure, so it must not find the objects later.
             return Outcome.refused(Fault.DEVICE_ERROR);
@@ -94,7 +98,13 @@ public final class ObjectPlacement {
 
     private TokenCommand creation(Call call, SessionHandle session, List<NewObject> objects) {
         UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), System.currentTimeMillis());
-        return new TokenCommand.CreateObjects(sessions.cause(call), session, objects, by);
+        return new TokenCommand.CreateObjects(
+                sessions.cause(call),
+                session,
+                objects,
+                by,
+                Requester.grantsOf(call.access().policy(), session.slot()),
+                call.rules().needsFreeName());
     }
 
     /**
@@ -114,6 +124,15 @@ public final class ObjectPlacement {
         return result instanceof Result.Objects(List<ObjectHandle> handles) && handles.size() == count
                 ? Outcome.done(handles)
                 : Outcome.refused(Fault.REQUEST_NUMBER_REUSED);
+    }
+
+    KeyIds ids() {
+        return ids;
+    }
+
+    /** Seals token objects for their leader. */
+    List<NewObject> sealed(SlotId slot, List<Draft> drafts) {
+        return drafts.stream().map(draft -> sealed(slot, draft, transit)).toList();
     }
 
     NewObject sealed(SlotId slot, Draft draft, Sealer sealer) {

@@ -2,21 +2,17 @@ package io.craton.hsm.actors.edge.object;
 
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.hsm.Principal;
-import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.rotation.Successor;
 import io.craton.hsm.core.token.NewObject;
-import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
@@ -25,14 +21,9 @@ import java.util.function.UnaryOperator;
 
 /** Generates the objects of a successor on this node, as for an application, and seals them for the leader. Thread-safe. */
 public final class SuccessorFactory {
-    /** Rotations share the permits of one application. */
-    private static final ApplicationId ROTATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
-
-    private static final int ID_BYTES = 16;
 
     private final ObjectFactory factory;
     private final ObjectPlacement placement;
-    private final CryptoModule crypto;
     private final KeyCustodian custodian;
     private final CryptoDispatcher dispatcher;
     private final Sealer transit;
@@ -40,28 +31,20 @@ public final class SuccessorFactory {
     public SuccessorFactory(
             ObjectFactory factory,
             ObjectPlacement placement,
-            CryptoModule crypto,
             KeyCustodian custodian,
             CryptoDispatcher dispatcher,
             Sealer transit) {
         this.factory = factory;
         this.placement = placement;
-        this.crypto = crypto;
         this.custodian = custodian;
         this.dispatcher = dispatcher;
         this.transit = transit;
     }
 
-    Octets newId() {
-        byte[] id = new byte[ID_BYTES];
-        crypto.random(id);
-        return Octets.wrap(id);
-    }
-
     /** The private or secret key comes first. */
-    Outcome<List<NewObject>> generate(SlotId slot, Successor plan, long deadlineNanos) {
+    Outcome<List<NewObject>> generate(Call call, SlotId slot, Successor plan) {
         return dispatcher.onCallerThread(
-                new Call(Principal.NODE, ROTATION, 1, 1, deadlineNanos, 0),
+                call,
                 plan.mechanism().pace(plan.isPair() ? Operation.GENERATE_KEY_PAIR : Operation.GENERATE),
                 () -> plan.isPair() ? pair(slot, plan) : secret(slot, plan));
     }

@@ -39,6 +39,7 @@ public final class EdgeObject implements AutoCloseable {
     private final boolean needsPinPerUse;
     private final KeyValidity validity;
     private final List<ObjectHandle> originals;
+    private final List<ObjectHandle> holders;
     private final boolean isAlwaysActive;
     private final KeyLimits limits;
     private final Footprint footprint;
@@ -50,6 +51,17 @@ public final class EdgeObject implements AutoCloseable {
 
     public EdgeObject(
             SlotId slot, Octets uid, Attributes attributes, Optional<SealedMaterial> sealedMaterial, Sealer sealer) {
+        this(slot, uid, attributes, List.of(), sealedMaterial, sealer);
+    }
+
+    public EdgeObject(
+            SlotId slot,
+            Octets uid,
+            Attributes attributes,
+            List<ObjectHandle> holders,
+            Optional<SealedMaterial> sealedMaterial,
+            Sealer sealer) {
+        this.holders = holders;
         this.uid = uid;
         this.attributes = attributes;
         this.sealedMaterial = sealedMaterial;
@@ -65,6 +77,11 @@ public final class EdgeObject implements AutoCloseable {
 
     Octets uid() {
         return uid;
+    }
+
+    /** The keys whose grants also cover this public key or certificate. */
+    List<ObjectHandle> holders() {
+        return holders;
     }
 
     public Attributes attributes() {

@@ -151,11 +151,14 @@ public final class EdgeToken {
         }
         keepLogin(application, reply.login());
         EdgeObject known = objects.get(reply.object());
-        if (known != null && known.isAs(reply.uid(), reply.attributes())) {
+        if (known != null
+                && known.isAs(reply.uid(), reply.attributes())
+                && known.holders().equals(reply.holders())) {
             // The same key under a new lease: running operations continue.
             return;
         }
-        EdgeObject object = new EdgeObject(slot, reply.uid(), reply.attributes(), reply.material(), transit);
+        EdgeObject object =
+                new EdgeObject(slot, reply.uid(), reply.attributes(), reply.holders(), reply.material(), transit);
         objects.put(application.owner(), reply.object(), object);
     }
 

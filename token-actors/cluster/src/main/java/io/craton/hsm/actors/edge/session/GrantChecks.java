@@ -3,7 +3,7 @@ package io.craton.hsm.actors.edge.session;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
-import io.craton.hsm.core.access.RelatedObjects;
+import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.access.RequiredRights;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -11,6 +11,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,12 +33,15 @@ public final class GrantChecks {
     /** A search with more results is filtered by the leader, so that this node does not fetch them all. */
     public static final int MAX_FILTERED_HERE = 8;
 
+    /** A label or ID that more objects have counts as foreign. */
+    private static final int MAX_WITH_SAME_NAME = 32;
+
     /** The attributes by which programs look for their keys. */
     private static final List<AttributeType> NAMES = List.of(AttributeType.LABEL, AttributeType.ID);
 
     /** Reads a token object under a lease, whatever the grants. */
     interface ObjectSource {
-        Outcome<Attributes> read(Call call, EdgeSession session, ObjectHandle handle);
+        Outcome<EdgeObject> read(Call call, EdgeSession session, ObjectHandle handle);
     }
 
     private final ObjectSource source;
@@ -54,16 +57,16 @@ public final class GrantChecks {
     }
 
     /** Whether the object exists for the application. */
-    Outcome<Boolean> isVisible(Call call, EdgeSession session, Attributes object) {
-        return call.access().policy().selects(slot(session), object)
+    Outcome<Boolean> isVisible(Call call, EdgeSession session, EdgeObject object) {
+        return call.access().policy().selects(slot(session), object.attributes())
                 ? Outcome.done(true)
                 : hasOneOf(call, session, Right.USE, object);
     }
 
     /** Refuses with {@code fault} unless each of the rights is granted on a token object. */
-    Outcome<Unit> requireAll(Call call, EdgeSession session, Set<Right> rights, Attributes object, Fault fault) {
+    Outcome<Unit> requireAll(Call call, EdgeSession session, Set<Right> rights, EdgeObject object, Fault fault) {
         for (Right right : rights) {
-            if (call.access().policy().permits(right, slot(session), object)) {
+            if (call.access().policy().permits(right, slot(session), object.attributes())) {
                 continue;
             }
             Denial reason = right == Right.EXPORT ? Denial.EXPORT_NOT_GRANTED : Denial.USE_NOT_GRANTED;
@@ -77,40 +80,41 @@ public final class GrantChecks {
     }
 
     /** A public key or certificate has the rights of its key. An object that a grant selects needs no request. */
-    private Outcome<Boolean> hasOneOf(Call call, EdgeSession session, Set<Right> rights, Attributes object) {
+    private Outcome<Boolean> hasOneOf(Call call, EdgeSession session, Set<Right> rights, EdgeObject object) {
         AccessPolicy policy = call.access().policy();
         SlotId slot = slot(session);
-        if (policy.permitsOneOf(rights, slot, object) || RelatedObjects.isGrantedIssuer(policy, slot, object)) {
+        if (policy.permitsOneOf(rights, slot, object.attributes())
+                || PartGrants.isGrantedIssuer(policy, slot, object.attributes())) {
             return Outcome.done(true);
         }
         Outcome<Boolean> related = isRelated(call, session, rights, object);
         return related.equals(Outcome.refused(Fault.NO_MAJORITY))
                 ? replica.of(call, slot)
-                        .map(all -> RelatedObjects.comesWithKey(policy, rights, slot, object, among(all)))
+                        .map(all -> PartGrants.hasGrantedKey(policy, rights, slot, holders(object, all)))
                 : related;
     }
 
-    /** Searches the objects of the replica, which are used without a majority. */
-    public static Function<Attributes, Stream<Attributes>> among(Map<ObjectHandle, EdgeObject> replica) {
-        return wanted -> replica.values().stream().map(EdgeObject::attributes).filter(other -> other.matches(wanted));
+    /** The holders of an object among the objects of the replica, which are used without a majority. */
+    public static List<Attributes> holders(EdgeObject object, Map<ObjectHandle, EdgeObject> replica) {
+        return object.holders().stream()
+                .flatMap(key -> Stream.ofNullable(replica.get(key)))
+                .map(EdgeObject::attributes)
+                .toList();
     }
 
-    private Outcome<Boolean> isRelated(Call call, EdgeSession session, Set<Right> rights, Attributes object) {
-        return RelatedObjects.search(object)
-                .map(wanted -> search.find(call, session, wanted, FoundObjects.START, RelatedObjects.MAX_WITH_SAME_ID)
-                        .flatMap(handles -> read(call, session, handles))
-                        .map(sameId ->
-                                RelatedObjects.hasGrantedKey(call.access().policy(), rights, slot(session), sameId)))
-                .orElseGet(() -> Outcome.done(false));
+    private Outcome<Boolean> isRelated(Call call, EdgeSession session, Set<Right> rights, EdgeObject object) {
+        return read(call, session, object.holders())
+                .map(keys -> keys.stream().map(EdgeObject::attributes).toList())
+                .map(keys -> PartGrants.hasGrantedKey(call.access().policy(), rights, slot(session), keys));
     }
 
-    /** Skips objects that were destroyed since they were found. */
-    private Outcome<List<Attributes>> read(Call call, EdgeSession session, List<ObjectHandle> handles) {
-        List<Attributes> objects = new ArrayList<>();
+    /** Skips objects that were destroyed since, and private ones that the login hides. */
+    private Outcome<List<EdgeObject>> read(Call call, EdgeSession session, List<ObjectHandle> handles) {
+        List<EdgeObject> objects = new ArrayList<>();
         for (ObjectHandle handle : handles) {
             switch (source.read(call, session, handle)) {
-                case Outcome.Done<Attributes>(Attributes object) -> objects.add(object);
-                case Outcome.Refused<Attributes>(Fault fault) -> {
+                case Outcome.Done<EdgeObject>(EdgeObject object) -> objects.add(object);
+                case Outcome.Refused<EdgeObject>(Fault fault) -> {
                     if (fault != Fault.OBJECT_HANDLE_INVALID) {
                         return Outcome.refused(fault);
                     }
@@ -123,6 +127,10 @@ public final class GrantChecks {
     /** Like {@link TokenSearch#find}, without the objects that the application may not see. */
     public Outcome<List<ObjectHandle>> find(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        if (call.principal() instanceof Principal.Operator) {
+            // Operators also find the certificates of deactivated versions, which cached searches lack.
+            return search.findGranted(call, session, wanted, after, limit);
+        }
         if (call.access().policy().seesAllObjects(slot(session))) {
             return search.find(call, session, wanted, after, limit);
         }
@@ -133,7 +141,7 @@ public final class GrantChecks {
         return search.find(call, session, wanted, after, MAX_FILTERED_HERE + 1)
                 .flatMap(all -> all.size() > MAX_FILTERED_HERE
                         ? search.findGranted(call, session, wanted, after, limit)
-                        : visible(call, session, all).map(seen -> seen.subList(0, Math.min(limit, seen.size()))));
+                        : visible(call, session, all).map(seen -> FoundObjects.page(seen, limit)));
     }
 
     private Outcome<List<ObjectHandle>> visible(Call call, EdgeSession session, List<ObjectHandle> handles) {
@@ -160,19 +168,20 @@ public final class GrantChecks {
     }
 
     /** A copy of a secret or private key outlives the grant on its source, so using the source is not enough. */
-    public Outcome<Unit> checkCopy(Call call, EdgeSession session, Attributes original) {
+    public Outcome<Unit> checkCopy(Call call, EdgeSession session, EdgeObject source) {
+        Attributes original = source.attributes();
         if (!original.flag(AttributeType.TOKEN)) {
             return Outcome.OK;
         }
         if (original.objectClass().filter(ObjectClass::holdsKeyMaterial).isPresent()) {
             return require(call, slot(session), Right.CREATE, original, Denial.CREATE_NOT_GRANTED)
                     .flatMap(_ -> requireAll(
-                            call, session, RequiredRights.toCopy(original), original, Fault.ACTION_PROHIBITED));
+                            call, session, RequiredRights.toCopy(original), source, Fault.ACTION_PROHIBITED));
         }
         if (original.objectClass().equals(Optional.of(ObjectClass.DATA))) {
             return require(call, slot(session), Right.EXPORT, original, Denial.EXPORT_NOT_GRANTED);
         }
-        return hasOneOf(call, session, Right.USE, original)
+        return hasOneOf(call, session, Right.USE, source)
                 .flatMap(may -> may ? Outcome.OK : call.access().deny(Denial.USE_NOT_GRANTED, Fault.ACTION_PROHIBITED));
     }
 
@@ -232,18 +241,18 @@ public final class GrantChecks {
         // Without the login, the search would miss private objects.
         return sessions.login(call, session)
                 .flatMap(login -> login.equals(Optional.of(Role.USER))
-                        ? search.find(call, session, name, FoundObjects.START, RelatedObjects.MAX_WITH_SAME_ID + 1)
+                        ? search.find(call, session, name, FoundObjects.START, MAX_WITH_SAME_NAME + 1)
                         : Outcome.refused(Fault.USER_NOT_LOGGED_IN))
-                .flatMap(handles -> handles.size() > RelatedObjects.MAX_WITH_SAME_ID
+                .flatMap(handles -> handles.size() > MAX_WITH_SAME_NAME
                         ? Outcome.done(false)
                         : read(call, session, handles).flatMap(others -> areOwn(call, session, others)))
                 .flatMap(own -> own ? Outcome.OK : call.access().deny(Denial.NAME_IN_USE, Fault.ACTION_PROHIBITED));
     }
 
     /** Whether the application could have created each of these objects, or the key that it belongs to. */
-    private Outcome<Boolean> areOwn(Call call, EdgeSession session, List<Attributes> objects) {
-        for (Attributes object : objects) {
-            if (!call.access().policy().permits(Right.CREATE, slot(session), object)) {
+    private Outcome<Boolean> areOwn(Call call, EdgeSession session, List<EdgeObject> objects) {
+        for (EdgeObject object : objects) {
+            if (!call.access().policy().permits(Right.CREATE, slot(session), object.attributes())) {
                 Outcome<Boolean> related = isRelated(call, session, Set.of(Right.CREATE), object);
                 if (!related.equals(Outcome.done(true))) {
                     return related;

@@ -20,6 +20,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.token.TokenCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -121,8 +122,10 @@ public final class KeyStateGate {
         if (handle.isSessionObject() || !holdsKeyMaterial(key)) {
             return Outcome.OK;
         }
-        TokenReply reply =
-                tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.Duplicate(handle, false, replyTo));
+        TokenReply reply = tokens.ask(
+                slot,
+                call.deadlineNanos(),
+                replyTo -> new TokenMessage.Change(new TokenCommand.Duplicate(handle, false), replyTo));
         return reply instanceof TokenReply.Refusal(Fault fault) ? Outcome.refused(fault) : Outcome.OK;
     }
 

@@ -108,7 +108,7 @@ public final class ObjectResolver {
         this.replica = replica;
         this.builtIn = builtIn;
         this.keys = keys;
-        this.grants = new GrantChecks(this::attributesOf, search, sessions, replica);
+        this.grants = new GrantChecks(this::leased, search, sessions, replica);
         this.self = self;
     }
 
@@ -120,9 +120,8 @@ public final class ObjectResolver {
         return grants;
     }
 
-    private Outcome<Attributes> attributesOf(Call call, EdgeSession session, ObjectHandle handle) {
-        return tokenObject(call, session, handle)
-                .map(resolved -> resolved.object().attributes());
+    private Outcome<EdgeObject> leased(Call call, EdgeSession session, ObjectHandle handle) {
+        return tokenObject(call, session, handle).map(Resolved::object);
     }
 
     /** The object {@code handle}, as {@code session} may see it. Refused: SESSION_HANDLE_INVALID, OBJECT_HANDLE_INVALID. */
@@ -148,7 +147,7 @@ public final class ObjectResolver {
             call.names().note(handle, resolved.object().name());
             if (!handle.isSessionObject()
                     && !call.access().policy().seesAllObjects(session.handle().slot())) {
-                return grants.isVisible(call, session, resolved.object().attributes())
+                return grants.isVisible(call, session, resolved.object())
                         .flatMap(isVisible -> isVisible ? opened : hidden(call, session));
             }
         }
@@ -189,9 +188,9 @@ public final class ObjectResolver {
                 || call.access().policy().isUnrestricted(session.handle().slot())) {
             return opened;
         }
-        return opened.map(resolved -> resolved.object().attributes())
-                .flatMap(key ->
-                        grants.requireAll(call, session, purpose.rights(key), key, Fault.KEY_FUNCTION_NOT_PERMITTED))
+        return opened.map(Resolved::object)
+                .flatMap(key -> grants.requireAll(
+                        call, session, purpose.rights(key.attributes()), key, Fault.KEY_FUNCTION_NOT_PERMITTED))
                 .flatMap(_ -> opened);
     }
 

@@ -11,7 +11,9 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenKeys;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.Collections;
@@ -103,6 +105,7 @@ public final class ReplicaObjects implements AutoCloseable {
                                                 .toBuilder()
                                                 .remove(AttributeType.VENDOR_COPY_OF)
                                                 .build()),
+                        new TokenKeys(state, ObjectReader.NONE).holdersOf(stored.handle()),
                         stored.material(),
                         sealer);
                 if (!object.needsMajority()) {

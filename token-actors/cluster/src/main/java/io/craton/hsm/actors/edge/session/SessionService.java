@@ -21,6 +21,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
@@ -348,7 +349,9 @@ public final class SessionService {
             call.retry().set();
             return result(first);
         }
-        return result(reply);
+        return reply instanceof TokenReply.KeyRefused(KeyRefusal reason)
+                ? call.rules().refuse(reason)
+                : result(reply);
     }
 
     private Outcome<Outcome.Unit> change(Call call, SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
@@ -378,14 +381,10 @@ public final class SessionService {
                     TokenReply.Described _,
                     TokenReply.Statistics _,
                     TokenReply.LeasedKeyState _,
-                    TokenReply.KeyStateRead _,
-                    TokenReply.DuplicatesRead _,
                     TokenReply.Busiest _,
-                    TokenReply.RotationRefused _,
-                    TokenReply.Planned _,
-                    TokenReply.Versions _,
-                    TokenReply.DueRotations _,
-                    TokenReply.Inventory _,
+                    TokenReply.KeyRefused _,
+                    TokenReply.KeyDone _,
+                    TokenReply.KeysRead _,
                     TokenReply.Inspected _,
                     TokenReply.Applications _,
                     TokenReply.Sessions _,

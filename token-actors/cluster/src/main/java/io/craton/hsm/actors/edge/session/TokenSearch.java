@@ -4,18 +4,19 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.LeaseTerms;
 import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.token.Requester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public final class TokenSearch {
         this.self = self;
     }
 
-    /** At most {@code limit} matching handles after {@code after}, in ascending order. */
+    /** At most {@code limit} matching handles after {@code after}, ordered as in {@link FoundObjects}. */
     Outcome<List<ObjectHandle>> find(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         return inPages(after, limit, (last, size) -> page(call, session, wanted, last, size));
     }
@@ -42,10 +43,7 @@ public final class TokenSearch {
     Outcome<List<ObjectHandle>> findGranted(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         SlotId slot = session.handle().slot();
-        List<String> grants = call.access().policy().grants().stream()
-                .filter(grant -> grant.covers(slot))
-                .map(Grant::text)
-                .toList();
+        List<String> grants = Requester.grantsOf(call.access().policy(), slot);
         return inPages(
                 after,
                 limit,
@@ -55,7 +53,8 @@ public final class TokenSearch {
                         replyTo -> new TokenMessage.FindGranted(
                                 new TokenMessage.FindObjects(
                                         call.application(), session.handle(), wanted, last, size, replyTo),
-                                grants)));
+                                grants,
+                                call.principal() instanceof Principal.Operator)));
     }
 
     private static Outcome<List<ObjectHandle>> inPages(
@@ -114,8 +113,7 @@ public final class TokenSearch {
                 if (needsLease) {
                     renewInBackground();
                 }
-                return new TokenReply.Found(
-                        cached.get().subList(0, Math.min(limit, cached.get().size())));
+                return new TokenReply.Found(FoundObjects.page(cached.get(), limit));
             }
             boolean wantsToCache = cache.missed(search);
             return ask(needsLease, wantsToCache, deadlineNanos)

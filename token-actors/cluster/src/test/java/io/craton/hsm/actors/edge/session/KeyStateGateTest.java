@@ -190,8 +190,8 @@ class KeyStateGateTest {
         KeyPairHandles pair = keys.app.ecPair(keys.session, true);
         keys.app.logout(keys.session);
 
-        assertRefused(keys.change(pair.publicKey(), KeyState.SUSPENDED), Fault.USER_NOT_LOGGED_IN);
-        assertThat(done(keys.change(pair.privateKey(), KeyState.SUSPENDED))).containsExactly(pair.privateKey());
+        assertThat(done(keys.change(pair.publicKey(), KeyState.SUSPENDED)))
+                .containsExactly(pair.publicKey(), pair.privateKey());
 
         done(keys.app.login(keys.session, Role.USER, TestApplication.USER_PIN));
         assertRefused(keys.app.sign(keys.session, Mechanism.ECDSA, pair.privateKey(), DATA), REFUSED);

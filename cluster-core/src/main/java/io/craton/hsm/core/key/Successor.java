@@ -1,4 +1,4 @@
-package io.craton.hsm.core.rotation;
+package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.lifecycle.KeyDates;

@@ -1,4 +1,4 @@
-package io.craton.hsm.core.rotation;
+package io.craton.hsm.core.key;
 
 import java.time.Duration;
 

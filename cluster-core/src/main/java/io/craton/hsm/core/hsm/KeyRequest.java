@@ -1,0 +1,134 @@
+package io.craton.hsm.core.hsm;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.DueKeys;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.object.Template;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A request about whole {@linkplain Key keys}. It names a key by the handle of any of its parts. The token checks the
+ * caller's grants; a key that they hide does not exist. A refusal may have a reason in {@link RuleMark#keyRefusal}.
+ *
+ * <p>A change in a session needs a read-write session, and the user's login if a part of the key is private. Like every
+ * change, it happens once for each request number. To create a key whose name must be free, see {@link
+ * RuleMark#requireFreeName}.
+ */
+public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
+    KeyScope scope();
+
+    /** A request that changes one key. */
+    sealed interface Changing extends KeyRequest<KeyChanged> {
+        ObjectHandle key();
+    }
+
+    /** Refused as {@link KeyRefusal#AMBIGUOUS} if the caller sees several keys or versions with that name or ID. */
+    record Find(KeyScope scope, KeySelector selector) implements KeyRequest<Key> {}
+
+    /**
+     * @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys
+     * @param after {@link FoundObjects#START}, or where the previous page has ended
+     */
+    record ListPage(KeyScope scope, String labelPart, ObjectHandle after, int limit) implements KeyRequest<KeyPage> {}
+
+    /** Also answered for a destroyed key. It contains nothing that the PIN protects. */
+    record ReadState(KeyScope scope, ObjectHandle key) implements KeyRequest<KeyStatus> {}
+
+    /** The counts include all uses that reachable nodes have completed before. */
+    record ReadLimits(KeyScope scope, ObjectHandle part) implements KeyRequest<LimitStatus> {}
+
+    /**
+     * Answered when the change is in force on every node. Without a session, an operator can only change the state and
+     * the limits.
+     */
+    record Change(KeyScope scope, ObjectHandle key, KeyChange change) implements Changing {}
+
+    /** Generates the next version. See {@link VersionTerms}. */
+    record Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging)
+            implements Changing {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(session);
+        }
+    }
+
+    /**
+     * Stores the next version from given values. See {@link VersionTerms}. The token sets the labels, and a missing ID.
+     *
+     * @param templates a private key with its public key and certificates, a secret key, or a data object
+     */
+    record AddVersion(
+            SessionHandle session,
+            ObjectHandle key,
+            int ifVersion,
+            long overlapMillis,
+            Staging staging,
+            List<Template> templates)
+            implements Changing {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(session);
+        }
+
+        @Override
+        public void close() {
+            templates.forEach(Template::close);
+        }
+    }
+
+    /**
+     * Replaces the certificates of the named version in one change.
+     *
+     * @param certificates those with its public key become its parts, and get a missing label or ID from the former
+     *     certificate or the key. The others are stored as issuers. Empty to remove the certificates.
+     */
+    record ReplaceCertificates(SessionHandle session, ObjectHandle key, List<Template> certificates)
+            implements Changing {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(session);
+        }
+
+        @Override
+        public void close() {
+            certificates.forEach(Template::close);
+        }
+    }
+
+    /** A node carries out the scheduled rotation of a key. */
+    record RotateIfDue(SlotId slot, ObjectHandle key) implements Changing {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(slot);
+        }
+    }
+
+    record ListDue(SlotId slot) implements KeyRequest<DueKeys> {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(slot);
+        }
+    }
+
+    /**
+     * Whether the stateful keys of a token may sign. Refused: TOKEN_NOT_INITIALIZED.
+     *
+     * @param change turns it on or off first; a signature that has its one-time key by then still completes
+     */
+    record StatefulSigning(SlotId slot, Optional<Boolean> change) implements KeyRequest<Boolean> {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(slot);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The scheduled rotations and deletions of a token whose time has come.
+ *
+ * @param token its label
+ * @param nextInMillis the time until something else is due; empty if nothing is planned
+ */
+public record DueKeys(String token, List<Due> due, Optional<Long> nextInMillis) {
+    /**
+     * @param name empty if the token cannot read it
+     * @param isDeletion false for a rotation
+     * @param obstacle why it cannot be carried out now, as far as that is known without an attempt
+     */
+    public record Due(ObjectHandle key, String name, boolean isDeletion, Optional<KeyRefusal> obstacle) {}
+}

@@ -1,0 +1,202 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.usage.KeyTotals;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A key as people think of it: a name and versions, each of which consists of PKCS#11 objects. Every token object
+ * belongs to exactly one key, so a data object or the certificate of a CA is a key of its own. The token records which
+ * objects belong together (docs/internals/key-model.md). Immutable.
+ *
+ * @param id the same for all versions: the handle of the first one, which may have been destroyed
+ * @param versions oldest first, and never empty
+ * @param selected the part that the request named
+ */
+public record Key(
+        ObjectHandle id,
+        List<Version> versions,
+        ObjectHandle selected,
+        Optional<RotationSchedule> schedule,
+        Optional<ScheduledDeletion> deletion) {
+    /** The parts of one version. A further public key or certificate is a key of its own. */
+    public static final int MAX_PARTS = 16;
+
+    /** A key has at most one staged and one current version. */
+    public enum Stage {
+        /** Waits for an operator to make it current. */
+        STAGED,
+        /** Has the label without a version suffix. */
+        CURRENT,
+        PREVIOUS
+    }
+
+    /**
+     * One token object.
+     *
+     * @param attributes empty if the token cannot read them. Outside the token's leader, they include the state and the
+     *     limits, and lack CKA_VALUE and other long values.
+     * @param limits with the counts that the nodes have reported so far; empty if it has no limits
+     */
+    public record Part(ObjectHandle handle, Attributes attributes, Optional<LimitStatus> limits) {
+        public Part(ObjectHandle handle, Attributes attributes) {
+            this(handle, attributes, Optional.empty());
+        }
+
+        public boolean is(ObjectClass objectClass) {
+            return attributes.objectClass().equals(Optional.of(objectClass));
+        }
+
+        /** Whether it is a private, public or secret key. */
+        public boolean isKey() {
+            return attributes.objectClass().filter(ObjectClass::isKey).isPresent();
+        }
+
+        /** Empty if it does not have the attribute. */
+        public Octets bytes(AttributeType type) {
+            return attributes.bytes(type).orElse(Octets.EMPTY);
+        }
+
+        public Octets label() {
+            return bytes(AttributeType.LABEL);
+        }
+
+        public Part with(Attributes changed) {
+            return new Part(handle, changed, limits);
+        }
+    }
+
+    /**
+     * One generation of a key.
+     *
+     * @param number from 1
+     * @param sinceMillis the cluster time at which it entered its stage; 0 for a first version that is still current
+     * @param parts the main part first: the private key, secret key or data; otherwise the public key; otherwise a
+     *     certificate
+     * @param state of the main part, when the token answered
+     * @param totals the creation of the main part, and the uses of all parts
+     * @param hasCopies whether its value was copied into another object
+     * @param isInBackup whether its value may be in a token backup
+     */
+    public record Version(
+            int number,
+            Stage stage,
+            long sinceMillis,
+            List<Part> parts,
+            KeyState state,
+            KeyStatus status,
+            KeyTotals totals,
+            boolean hasCopies,
+            boolean isInBackup) {
+        public Part main() {
+            return parts.getFirst();
+        }
+
+        public ObjectHandle handle() {
+            return main().handle();
+        }
+
+        public List<ObjectHandle> handles() {
+            return parts.stream().map(Part::handle).toList();
+        }
+
+        /** The first label of its parts. Java gives only the certificate a label. */
+        public String label() {
+            return parts.stream()
+                    .map(Part::label)
+                    .filter(label -> !label.isEmpty())
+                    .map(label -> new String(label.toByteArray(), StandardCharsets.UTF_8))
+                    .findFirst()
+                    .orElse("");
+        }
+
+        /** The CKA_ID of the main part. */
+        public Octets id() {
+            return main().bytes(AttributeType.ID);
+        }
+
+        public List<Part> all(ObjectClass objectClass) {
+            return parts.stream().filter(part -> part.is(objectClass)).toList();
+        }
+
+        public Optional<Part> first(ObjectClass objectClass) {
+            return all(objectClass).stream().findFirst();
+        }
+
+        public List<Part> certificates() {
+            return all(ObjectClass.CERTIFICATE);
+        }
+
+        /** The cluster time of the last recorded change of state, or 0. See {@link KeyChange.SetState}. */
+        public long changedMillis() {
+            return status.record().last().map(StateChange::atMillis).orElse(0L);
+        }
+
+        /** Its end date or the end of its overlap, if that is still to come. */
+        public Optional<Long> endMillis() {
+            return Optional.of(status.validity().endMillis())
+                    .filter(end -> end != Long.MAX_VALUE && state.mayBecome(KeyState.COMPROMISED))
+                    .filter(_ -> state != KeyState.DEACTIVATED);
+        }
+
+        /** Whether the token lacks the data key to read the main part. The state then ignores the dates. */
+        public boolean isLocked() {
+            return main().attributes().size() == 0;
+        }
+
+        public Version with(List<Part> changed) {
+            return new Version(number, stage, sinceMillis, changed, state, status, totals, hasCopies, isInBackup);
+        }
+    }
+
+    /** The label of {@link #current}. Only PKCS#11 can give two keys of a token the same name. */
+    public String name() {
+        return current().label();
+    }
+
+    /** The current version, or the newest one if that was destroyed. */
+    public Version current() {
+        return inStage(Stage.CURRENT).orElseGet(versions::getLast);
+    }
+
+    /** The version that has the {@link #selected} part. */
+    public Version selectedVersion() {
+        return versions.stream()
+                .filter(version -> version.handles().contains(selected))
+                .findFirst()
+                .orElseGet(this::current);
+    }
+
+    public Optional<Version> version(int number) {
+        return versions.stream().filter(version -> version.number() == number).findFirst();
+    }
+
+    public Optional<Version> inStage(Stage stage) {
+        return versions.stream().filter(version -> version.stage() == stage).findFirst();
+    }
+
+    /** The main part of the current version, whose attributes describe the key. */
+    public Part main() {
+        return current().main();
+    }
+
+    /** The state of the current version. */
+    public KeyState state() {
+        return current().state();
+    }
+
+    /** All parts of all versions. */
+    public List<ObjectHandle> handles() {
+        return versions.stream().flatMap(version -> version.handles().stream()).toList();
+    }
+}

@@ -1,0 +1,65 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.LimitChange;
+
+/** A change of a key that stores no new object. The request names the key by the handle of one of its parts. */
+public sealed interface KeyChange {
+    /**
+     * Changes the state of the named version, and of all keys that share its value. Idempotent. Refused with
+     * ACTION_PROHIBITED if it is not a transition, and with KEY_HANDLE_INVALID if the object is not a key.
+     *
+     * @param to active, suspended, deactivated or compromised
+     * @param reason at most {@link StateChange#MAX_REASON_BYTES} bytes
+     * @param liftsMillis the time of the suspension that an activation ends, so that a late retry cannot end another
+     */
+    record SetState(KeyState to, String reason, long liftsMillis) implements KeyChange {
+        /** @throws IllegalArgumentException if the state or the reason cannot be recorded */
+        public SetState {
+            StateChange.check(to, reason);
+        }
+    }
+
+    /**
+     * Changes the usage limits of exactly the named part. Refused with ARGUMENTS_BAD if the change has a {@link
+     * LimitChange#problem}, and with DEVICE_MEMORY if too many keys have limits.
+     */
+    record SetLimits(LimitChange change) implements KeyChange {}
+
+    /**
+     * Makes the named, staged version current. Idempotent.
+     *
+     * @param overlapMillis how long the previous version stays active
+     * @param force even if it lacks the certificate, the trust or the limits of the current version
+     */
+    record CompleteRotation(long overlapMillis, boolean force) implements KeyChange {}
+
+    /**
+     * Rotates the key regularly. The named version must be the current one.
+     *
+     * @param firstMillis the time until the first rotation
+     */
+    record SetSchedule(long everyMillis, long overlapMillis, boolean isStaged, long firstMillis) implements KeyChange {}
+
+    /** Idempotent. */
+    record RemoveSchedule() implements KeyChange {}
+
+    /** Destroys all versions after a delay, and replaces an earlier schedule. Until then the key works as before. */
+    record ScheduleDeletion(long delayMillis) implements KeyChange {}
+
+    /** Idempotent. */
+    record CancelDeletion() implements KeyChange {}
+
+    /** @param allVersions false to destroy only the parts of the named version */
+    record Destroy(boolean allVersions) implements KeyChange {}
+
+    /** Carries out the scheduled deletion of the key. Only a node may ask for it. */
+    record DestroyIfDue() implements KeyChange {}
+
+    /**
+     * Repeats a change of state that a restore has undone, for exactly the named object. Does nothing if that is newer
+     * than the backup, or cannot take the state. Only a node may ask for it.
+     */
+    record RepeatState(StateChange change) implements KeyChange {}
+}

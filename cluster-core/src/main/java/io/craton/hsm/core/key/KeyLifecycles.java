@@ -1,0 +1,51 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.KeyStates;
+import io.craton.hsm.core.limit.LimitLedger;
+
+/**
+ * What a token knows about its keys besides their attributes. It is not sealed under the data key, so the leader can
+ * read and change it without a PIN. Immutable.
+ */
+public record KeyLifecycles(
+        PartLedger parts, VersionLedger versions, KeyStates states, LimitLedger limits, Duplicates duplicates) {
+    public static final KeyLifecycles EMPTY = new KeyLifecycles(
+            PartLedger.EMPTY, VersionLedger.EMPTY, KeyStates.EMPTY, LimitLedger.EMPTY, Duplicates.NONE);
+
+    public KeyLifecycles with(PartLedger changed) {
+        return new KeyLifecycles(changed, versions, states, limits, duplicates);
+    }
+
+    public KeyLifecycles with(VersionLedger changed) {
+        return new KeyLifecycles(parts, changed, states, limits, duplicates);
+    }
+
+    public KeyLifecycles with(KeyStates changed) {
+        return new KeyLifecycles(parts, versions, changed, limits, duplicates);
+    }
+
+    public KeyLifecycles with(LimitLedger changed) {
+        return new KeyLifecycles(parts, versions, states, changed, duplicates);
+    }
+
+    public KeyLifecycles with(Duplicates changed) {
+        return new KeyLifecycles(parts, versions, states, limits, changed);
+    }
+
+    /** What remains after the object was destroyed. */
+    public KeyLifecycles without(ObjectHandle object) {
+        return new KeyLifecycles(
+                parts.without(object),
+                versions.without(object),
+                states.without(object),
+                limits.without(object),
+                duplicates.without(object));
+    }
+
+    /** What remains after the token was initialised again or blanked. */
+    public KeyLifecycles afterInitialization() {
+        return EMPTY.with(states.afterInitialization()).with(limits.afterInitialization());
+    }
+}

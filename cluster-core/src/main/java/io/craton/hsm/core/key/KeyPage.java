@@ -1,0 +1,12 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import java.util.List;
+
+/**
+ * Some keys of a token, in the order of their oldest versions. A page may be short or empty without being the last.
+ *
+ * @param token the label of the token
+ * @param reached the handle after which the next page begins
+ */
+public record KeyPage(String token, List<Key> keys, ObjectHandle reached, boolean isLast) {}

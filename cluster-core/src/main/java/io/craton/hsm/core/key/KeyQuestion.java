@@ -1,0 +1,45 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import java.util.Optional;
+
+/** A question about the keys of a token. */
+public sealed interface KeyQuestion {
+    record Find(KeySelector selector) implements KeyQuestion {}
+
+    /** @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys */
+    record ListPage(String labelPart, ObjectHandle after, int limit) implements KeyQuestion {}
+
+    /** Also answered for a destroyed key. */
+    record ReadState(ObjectHandle key) implements KeyQuestion {}
+
+    /**
+     * Asks how to generate the next version. Refused if that could not be added.
+     *
+     * @param terms empty for the scheduled rotation
+     * @param id the CKA_ID of the successor
+     */
+    record PlanSuccessor(ObjectHandle key, Optional<VersionTerms> terms, Octets id) implements KeyQuestion {}
+
+    record ListDue() implements KeyQuestion {}
+
+    /** One kind of answer for each question, and two for refusals. */
+    sealed interface Answer {}
+
+    record Found(Key key) implements Answer {}
+
+    record Listed(KeyPage page) implements Answer {}
+
+    record StateRead(KeyStatus status) implements Answer {}
+
+    record Planned(Successor plan) implements Answer {}
+
+    record DueListed(DueKeys due) implements Answer {}
+
+    record Refused(KeyRefusal reason) implements Answer {}
+
+    record Failed(Fault fault) implements Answer {}
+}

@@ -1,0 +1,61 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.fault.Fault;
+
+/** Why a token refuses a request about a key. The texts are for operators. */
+public enum KeyRefusal {
+    NO_SUCH_KEY(Fault.OBJECT_HANDLE_INVALID, "The key does not exist."),
+    AMBIGUOUS("Several keys have this name or ID. Select one by its handle."),
+    NAME_TAKEN("The token already has a key with this name. Rotate that key, or choose another name."),
+    ID_TAKEN("The token already has a key with this ID. Choose another ID."),
+    NOT_GRANTED("The grants of the application do not allow this change of the key."),
+    NOT_A_KEY("This needs a private, public or secret key."),
+    NOT_DESTROYABLE("A part of the key is marked as not destroyable."),
+    WRONG_CERTIFICATE("The certificate or public key belongs to another key."),
+    OTHER_KIND("A new version must have the class, key type and privacy of the current one."),
+    NO_LOGIN(
+            Fault.USER_NOT_LOGGED_IN,
+            "No application is logged in to the token, so its private keys cannot be read or created."),
+    NOT_ROTATABLE("Only private and secret keys of a type and size that the cluster generates can be rotated."),
+    NO_LABEL("The key or its certificate needs a label of at most " + Rotation.MAX_LABEL_BYTES
+            + " bytes, which names all its versions."),
+    NOT_CURRENT("This is not the current version of the key. It may have just been rotated."),
+    ALREADY_STAGED("The next version is staged. Complete that rotation, or destroy the staged version."),
+    NOT_STAGED("The key has no staged version."),
+    NO_CERTIFICATE("The staged version has no certificate yet. Import it, or force the completion."),
+    NOT_TRUSTED(
+            "The security officer has not marked the staged version as trusted. Have it marked, or force the completion."),
+    WRONG_STATE(
+            "The state of the key does not allow this. A suspended or pre-active key is not rotated, and a schedule rotates only active keys."),
+    LABEL_IN_USE("Another object has the label that a version would get, such as NAME.v1. Rename that object."),
+    TOO_MANY_VERSIONS("The key has " + VersionLedger.MAX_VERSIONS + " versions. Destroy some old ones."),
+    TOO_MANY_SCHEDULES("The token has " + VersionLedger.MAX_SCHEDULES + " schedules. Remove some."),
+    TOO_LARGE("The token is full, or the key has too many public keys and certificates."),
+    CHANGED("The key was changed while its successor was generated. Try again."),
+    NOT_DUE("The scheduled rotation or deletion is not due."),
+    DELETION_HELD("The key was restored after its deletion was scheduled. Cancel the deletion, or schedule it again."),
+    AMBIGUOUS_LABEL(
+            "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the key."),
+    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion.");
+
+    private final Fault fault;
+    private final String text;
+
+    KeyRefusal(String text) {
+        this(Fault.ACTION_PROHIBITED, text);
+    }
+
+    KeyRefusal(Fault fault, String text) {
+        this.fault = fault;
+        this.text = text;
+    }
+
+    /** The fault of the refused request. */
+    public Fault fault() {
+        return fault;
+    }
+
+    public String text() {
+        return text;
+    }
+}

@@ -1,0 +1,9 @@
+package io.craton.hsm.core.key;
+
+/** Whether a new version of a key waits for an operator before it becomes current. */
+public enum Staging {
+    /** If it lacks the certificate, the trust or the usage limits of the current version. */
+    IF_NEEDED,
+    ALWAYS,
+    NEVER
+}

@@ -1,0 +1,48 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import java.util.Optional;
+
+/**
+ * The place of a main part among the versions of a key.
+ *
+ * @param series the same in all versions: the handle of the first one, which may have been destroyed
+ * @param number from 1
+ * @param sinceMillis the cluster time at which it entered its stage; 0 for a first version that is still current
+ * @param schedule only the current version has one
+ */
+public record VersionRecord(
+        ObjectHandle key,
+        ObjectHandle series,
+        int number,
+        Key.Stage stage,
+        long sinceMillis,
+        Optional<RotationSchedule> schedule) {
+    /** A key that was never rotated in this token. */
+    public static VersionRecord first(ObjectHandle key, int number) {
+        return new VersionRecord(key, key, number, Key.Stage.CURRENT, 0, Optional.empty());
+    }
+
+    public VersionRecord with(Optional<RotationSchedule> changed) {
+        return new VersionRecord(key, series, number, stage, sinceMillis, changed);
+    }
+
+    /** The entry of a new version in the same series. */
+    public VersionRecord successor(ObjectHandle handle, int next) {
+        return new VersionRecord(handle, series, next, Key.Stage.STAGED, 0, Optional.empty());
+    }
+
+    /** A forged backup can have any number, but the journal takes only positive ones. */
+    public boolean hasValidNumber() {
+        return number >= 1 && number < Integer.MAX_VALUE / 2;
+    }
+
+    /** The cluster time of the scheduled rotation. */
+    public Optional<Long> dueMillis() {
+        return schedule.map(RotationSchedule::dueMillis);
+    }
+
+    VersionRecord entering(Key.Stage next, long nowMillis) {
+        return new VersionRecord(key, series, number, next, nowMillis, Optional.empty());
+    }
+}

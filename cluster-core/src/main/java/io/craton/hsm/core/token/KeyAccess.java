@@ -1,0 +1,82 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.PartGrants;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.object.Attributes;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What one requester may see and change among the keys of a token. */
+record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
+    KeyAccess(TokenKeys keys, Requester by) {
+        this(keys, by, Requester.policyOf(by.grants()));
+    }
+
+    private TokenState state() {
+        return keys.state();
+    }
+
+    /** Whether the requester's session, if any, is open. */
+    boolean isValid() {
+        return by.session()
+                .map(it -> state().hasSession(it.application(), it.handle()))
+                .orElse(true);
+    }
+
+    /** A session needs the user's login for private objects. Without a session, only the grants decide. */
+    boolean isShownByLogin(ObjectHandle object) {
+        return state().object(object)
+                .filter(stored -> !stored.isPrivate()
+                        || by.session()
+                                .map(it -> state().login(it.application()).equals(Optional.of(Role.USER)))
+                                .orElse(true))
+                .isPresent();
+    }
+
+    /** Whether the object exists for the requester. */
+    boolean sees(ObjectHandle object) {
+        return isShownByLogin(object)
+                && (policy.seesAllObjects(state().slot())
+                        || keys.part(object)
+                                .filter(it -> PartGrants.isVisible(
+                                        policy, state().slot(), it.attributes(), () -> holdersOf(object)))
+                                .isPresent());
+    }
+
+    private List<Attributes> holdersOf(ObjectHandle object) {
+        return keys.holdersOf(object).stream()
+                .filter(this::isShownByLogin)
+                .flatMap(key -> keys.part(key).stream())
+                .map(Key.Part::attributes)
+                .toList();
+    }
+
+    /** An object that is unreadable or destroyed needs a grant on all objects. */
+    boolean permits(Right right, ObjectHandle object) {
+        return policy.permitsAll(right, state().slot())
+                || keys.part(object)
+                        .filter(it -> policy.permits(right, state().slot(), it.attributes()))
+                        .isPresent();
+    }
+
+    /**
+     * Why the requester may not change these versions, if so.
+     *
+     * @param mains their main parts
+     */
+    Optional<Decision<TokenEvent>> refusal(List<ObjectHandle> mains, Right... rights) {
+        if (!mains.stream().flatMap(main -> keys.partsOf(main).stream()).allMatch(this::isShownByLogin)) {
+            return Optional.of(Decision.refused(Fault.USER_NOT_LOGGED_IN));
+        }
+        return Stream.of(rights).allMatch(right -> mains.stream().allMatch(main -> permits(right, main)))
+                ? Optional.empty()
+                : Optional.of(KeyDecisions.refused(KeyRefusal.NOT_GRANTED));
+    }
+}

@@ -1,0 +1,249 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides a {@link KeyCommand}. All its events are written together. Pure. */
+final class KeyDecisions {
+    private final TokenKeys keys;
+    private final KeyAccess access;
+    private final KeyClock clock;
+    private final ObjectHandle key;
+
+    private KeyDecisions(TokenKeys keys, KeyCommand command, KeyClock clock) {
+        this.keys = keys;
+        this.access = new KeyAccess(keys, command.by());
+        this.clock = clock;
+        this.key = command.key();
+    }
+
+    /** A command in a session also records its result, which a retry gets. */
+    static Decision<TokenEvent> decide(TokenKeys keys, KeyCommand command, KeyClock clock) {
+        Optional<Requester.InSession> session = command.by().session();
+        if (session.isEmpty()) {
+            return new KeyDecisions(keys, command, clock).decide(command);
+        }
+        TokenEvent.Cause cause = session.get().cause();
+        Decision<TokenEvent> earlier = TokenMachine.decide(keys.state(), new TokenCommand.FindResult(cause));
+        if (!(earlier instanceof Decision.Accepted<TokenEvent>)) {
+            return earlier;
+        }
+        boolean isPrivate = command.objects().stream().anyMatch(NewObject::isPrivate);
+        return TokenMachine.mayWrite(
+                        keys.state(), session.get().application(), session.get().handle(), isPrivate)
+                .map(Decision::<TokenEvent>refused)
+                .orElseGet(() -> recorded(new KeyDecisions(keys, command, clock).decide(command), cause));
+    }
+
+    private static Decision<TokenEvent> recorded(Decision<TokenEvent> decision, TokenEvent.Cause cause) {
+        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))
+                || result instanceof Result.KeyRefused) {
+            return decision;
+        }
+        List<ObjectHandle> objects = result instanceof Result.Objects(List<ObjectHandle> handles) ? handles : List.of();
+        TokenEvent done = new TokenEvent.KeyRequestDone(
+                cause, objects.stream().limit(TokenLimits.MAX_OBJECTS_AT_ONCE).toList());
+        return new Decision.Accepted<>(
+                Stream.concat(events.stream(), Stream.of(done)).toList(), new Result.Objects(objects));
+    }
+
+    static Decision<TokenEvent> refused(KeyRefusal reason) {
+        return new Decision.Accepted<>(List.of(), new Result.KeyRefused(reason));
+    }
+
+    private Decision<TokenEvent> decide(KeyCommand command) {
+        if (command instanceof KeyCommand.Apply(Requester _, ObjectHandle _, KeyChange.RepeatState it)) {
+            return new KeyStateDecisions(keys).repeat(key, it.change());
+        }
+        if (keys.state().identity().isEmpty() || !access.sees(key)) {
+            return refused(KeyRefusal.NO_SUCH_KEY);
+        }
+        return switch (command) {
+            case KeyCommand.Apply it -> apply(it.change());
+            case KeyCommand.AddVersion it -> rotation().add(it);
+            case KeyCommand.ReplaceCertificates it ->
+                access.refusal(version(), Right.CREATE, Right.DESTROY).orElseGet(() -> replaceCertificates(it));
+        };
+    }
+
+    private Decision<TokenEvent> apply(KeyChange change) {
+        return switch (change) {
+            case KeyChange.SetState it ->
+                access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setState(it));
+            case KeyChange.RepeatState it -> new KeyStateDecisions(keys).repeat(key, it.change());
+            case KeyChange.SetLimits it ->
+                access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));
+            case KeyChange.CompleteRotation it -> rotation().complete(key, it);
+            case KeyChange.SetSchedule it -> rotation().schedule(key, it);
+            case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
+            case KeyChange.ScheduleDeletion it ->
+                access.refusal(allVersions(), Right.LIFECYCLE, Right.DESTROY).orElseGet(() -> scheduleDeletion(it));
+            case KeyChange.CancelDeletion _ ->
+                access.refusal(allVersions(), Right.LIFECYCLE).orElseGet(this::cancelDeletion);
+            case KeyChange.Destroy it -> destroy(it.allVersions() ? allVersions() : version());
+            case KeyChange.DestroyIfDue _ -> destroyIfDue();
+        };
+    }
+
+    private RotationDecisions rotation() {
+        return new RotationDecisions(access, clock);
+    }
+
+    private List<ObjectHandle> version() {
+        return List.of(keys.mainOf(key));
+    }
+
+    private List<ObjectHandle> allVersions() {
+        return keys.seriesOf(key).stream().map(VersionRecord::key).toList();
+    }
+
+    private UserAndTime now() {
+        return new UserAndTime(access.by().user(), clock.millis());
+    }
+
+    /** Beyond the version, the change covers only keys on which the requester has the same right. */
+    private Decision<TokenEvent> setState(KeyChange.SetState it) {
+        return new KeyStateDecisions(keys)
+                .change(
+                        key,
+                        new StateChange(it.to(), it.reason(), now()),
+                        it.liftsMillis(),
+                        other -> access.permits(Right.LIFECYCLE, keys.mainOf(other)));
+    }
+
+    /** The limit rules need the attributes, but an operator can limit a key that is only known to hold key material. */
+    private Decision<TokenEvent> setLimits(KeyChange.SetLimits it) {
+        boolean isKey = keys.part(key)
+                .map(Part::isKey)
+                .orElseGet(() ->
+                        keys.state().object(key).flatMap(StoredObject::material).isPresent());
+        return isKey
+                ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
+                : refused(KeyRefusal.NOT_A_KEY);
+    }
+
+    private Decision<TokenEvent> scheduleDeletion(KeyChange.ScheduleDeletion it) {
+        VersionRecord version = keys.versionOf(key);
+        if (it.delayMillis() < 0 || it.delayMillis() > RotationSchedule.MAX_MILLIS || !version.hasValidNumber()) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        if (keys.versions().deletionOf(version.series()).isEmpty()
+                && keys.versions().deletions().size() >= VersionLedger.MAX_SCHEDULES) {
+            return refused(KeyRefusal.TOO_MANY_SCHEDULES);
+        }
+        if (!areDestroyable(partsOf(allVersions()))) {
+            return refused(KeyRefusal.NOT_DESTROYABLE);
+        }
+        ScheduledDeletion deletion = new ScheduledDeletion(clock.millis() + it.delayMillis(), now(), clock.epoch());
+        return new Decision.Accepted<>(
+                List.of(
+                        RotationDecisions.recording(version),
+                        new TokenEvent.DeletionScheduled(version.series(), Optional.of(deletion))),
+                Result.NOTHING);
+    }
+
+    private Decision<TokenEvent> cancelDeletion() {
+        ObjectHandle series = keys.versionOf(key).series();
+        return keys.versions().deletionOf(series).isEmpty()
+                ? Decision.unchanged()
+                : Decision.accepted(new TokenEvent.DeletionScheduled(series, Optional.empty()), Result.NOTHING);
+    }
+
+    private Decision<TokenEvent> destroyIfDue() {
+        return keys.versions()
+                .deletionOf(keys.versionOf(key).series())
+                .filter(it -> clock.hasReached(it.dueMillis()))
+                .map(it ->
+                        it.inEpoch(clock.epoch()).isHeld() ? refused(KeyRefusal.DELETION_HELD) : destroy(allVersions()))
+                .orElseGet(() -> refused(KeyRefusal.NOT_DUE));
+    }
+
+    private Decision<TokenEvent> destroy(List<ObjectHandle> mains) {
+        List<ObjectHandle> objects = partsOf(mains);
+        return access.refusal(mains, Right.DESTROY)
+                .orElseGet(() -> areDestroyable(objects)
+                        ? Decision.accepted(new TokenEvent.PartsDestroyed(objects), new Result.Objects(objects))
+                        : refused(KeyRefusal.NOT_DESTROYABLE));
+    }
+
+    private List<ObjectHandle> partsOf(List<ObjectHandle> mains) {
+        return mains.stream().flatMap(main -> keys.partsOf(main).stream()).toList();
+    }
+
+    /** Only a scheduled deletion meets unreadable objects, and it has checked them when it was scheduled. */
+    private boolean areDestroyable(List<ObjectHandle> objects) {
+        return objects.stream()
+                .flatMap(object -> keys.part(object).stream())
+                .allMatch(part -> ObjectRules.destroyable(part.attributes()).isDone());
+    }
+
+    private Decision<TokenEvent> replaceCertificates(KeyCommand.ReplaceCertificates it) {
+        Part main = keys.part(keys.mainOf(key)).orElse(null);
+        List<StoredObject> objects = keys.numbered(it.objects());
+        List<Part> added = keys.read(objects);
+        if (main == null || added.size() < objects.size() || it.by().session().isEmpty()) {
+            return refused(KeyRefusal.NO_LOGIN);
+        }
+        List<PartRecord> own = added.stream()
+                .filter(part -> PartDecisions.matches(part, main))
+                .map(part -> new PartRecord(part.handle(), main.handle(), true))
+                .toList();
+        List<ObjectHandle> former = keys.companionsOf(main.handle()).stream()
+                .filter(PartRecord::isCertificate)
+                .map(PartRecord::part)
+                .toList();
+        return certificateRefusal(main, added, own.size(), former)
+                .map(KeyDecisions::refused)
+                .orElseGet(() ->
+                        replaced(former, objects, own, it.by().session().get().cause()));
+    }
+
+    private Optional<KeyRefusal> certificateRefusal(Part main, List<Part> added, int own, List<ObjectHandle> former) {
+        if (!main.isKey()) {
+            return Optional.of(KeyRefusal.NOT_A_KEY);
+        }
+        if ((own == 0 && !added.isEmpty()) || !added.stream().allMatch(part -> part.is(ObjectClass.CERTIFICATE))) {
+            return Optional.of(KeyRefusal.WRONG_CERTIFICATE);
+        }
+        if (keys.keysOf(main.handle()).count() + own > Key.MAX_PARTS
+                || added.size() > TokenLimits.MAX_OBJECTS_AT_ONCE
+                || keys.state().objects().size() + added.size() > TokenLimits.MAX_OBJECTS) {
+            return Optional.of(KeyRefusal.TOO_LARGE);
+        }
+        return areDestroyable(former) ? Optional.empty() : Optional.of(KeyRefusal.NOT_DESTROYABLE);
+    }
+
+    private Decision<TokenEvent> replaced(
+            List<ObjectHandle> former, List<StoredObject> objects, List<PartRecord> own, TokenEvent.Cause cause) {
+        List<TokenEvent> events = new ArrayList<>();
+        if (!former.isEmpty()) {
+            events.add(new TokenEvent.PartsDestroyed(former));
+        }
+        if (!objects.isEmpty()) {
+            events.add(new TokenEvent.ObjectsCreated(cause, objects, now()));
+            events.add(new TokenEvent.PartsRecorded(own, false));
+        }
+        return new Decision.Accepted<>(
+                List.copyOf(events),
+                new Result.Objects(objects.stream().map(StoredObject::handle).toList()));
+    }
+}

@@ -1,0 +1,375 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.DueKeys;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.usage.KeyTotals;
+import io.craton.hsm.core.usage.UseCount;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Shows the keys of a token to one requester. Every answer fits in one message between nodes. Pure. */
+public final class KeyViews {
+    /** The longest value of the main part of the current or selected version. It holds every public key. */
+    private static final int LONG_VALUE_BYTES = 4_096;
+
+    /** The longest label or ID, and the longest value of the other parts of those versions. */
+    private static final int NAME_BYTES = 256;
+
+    /** The longest value of the main part of any other version. */
+    private static final int SHORT_VALUE_BYTES = 64;
+
+    /** What one page may scan and contain. A single key may be larger. */
+    private static final int MAX_SCANNED = 4_096;
+
+    private static final int MAX_PAGE_BYTES = 512 * 1024;
+
+    /** Estimates for a version without its attributes, and for an attribute without its value. */
+    private static final int VERSION_BYTES = 1_024;
+
+    private static final int ATTRIBUTE_BYTES = 16;
+
+    /** Those that can be carried out come first, so the others do not block them. */
+    private static final int MAX_DUE = 512;
+
+    /** When to ask again while the nodes disagree about the time. */
+    private static final long UNAGREED_MILLIS = 10_000;
+
+    private final TokenKeys keys;
+    private final TokenState state;
+    private final KeyAccess access;
+    private final KeyClock clock;
+
+    public KeyViews(TokenKeys keys, Requester by, KeyClock clock) {
+        // The objects of an unfinished restore must not be listed or rotated.
+        this.keys = keys.state().identity().isPresent()
+                ? keys
+                : new TokenKeys(TokenState.blank(keys.state().slot()), ObjectReader.NONE);
+        this.state = this.keys.state();
+        this.access = new KeyAccess(this.keys, by);
+        this.clock = clock;
+    }
+
+    public KeyQuestion.Answer answer(KeyQuestion query) {
+        if (!access.isValid()) {
+            return new KeyQuestion.Failed(Fault.SESSION_HANDLE_INVALID);
+        }
+        return switch (query) {
+            case KeyQuestion.Find it -> find(it.selector());
+            case KeyQuestion.ListPage it -> new KeyQuestion.Listed(page(it));
+            case KeyQuestion.ReadState it -> status(it.key());
+            case KeyQuestion.PlanSuccessor it -> plan(it);
+            case KeyQuestion.ListDue _ -> new KeyQuestion.DueListed(due());
+        };
+    }
+
+    private KeyQuestion.Answer find(KeySelector selector) {
+        Stream<ObjectHandle> named = switch (selector) {
+            case KeySelector.WithHandle it -> Stream.of(it.handle());
+            case KeySelector.WithId it -> keys.having(AttributeType.ID, it.id()).map(Part::handle);
+            case KeySelector.Named it ->
+                keys.having(AttributeType.LABEL, Octets.wrap(it.name().getBytes(StandardCharsets.UTF_8)))
+                        .map(Part::handle);
+        };
+        List<ObjectHandle> found = named.filter(access::sees)
+                .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
+                .distinct()
+                .limit(2)
+                .toList();
+        if (found.size() == 1) {
+            return key(found.getFirst())
+                    .<KeyQuestion.Answer>map(KeyQuestion.Found::new)
+                    .orElseGet(() -> new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY));
+        }
+        if (!found.isEmpty()) {
+            return new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS);
+        }
+        boolean mayBeLocked = access.by().session().isEmpty()
+                && !state.hasDataKey()
+                && !state.objects().isEmpty()
+                && !(selector instanceof KeySelector.WithHandle);
+        return new KeyQuestion.Refused(mayBeLocked ? KeyRefusal.NO_LOGIN : KeyRefusal.NO_SUCH_KEY);
+    }
+
+    private ObjectHandle firstSeenWith(ObjectHandle part) {
+        return keys.partsOf(keys.mainOf(part)).stream()
+                .filter(access::sees)
+                .findFirst()
+                .orElse(part);
+    }
+
+    /** The key of an object, without what the requester may not see. Empty if that is the object itself. */
+    public Optional<Key> key(ObjectHandle selected) {
+        return access.sees(selected) ? whole(selected) : Optional.empty();
+    }
+
+    private Optional<Key> whole(ObjectHandle selected) {
+        List<VersionRecord> series = keys.seriesOf(selected);
+        ObjectHandle named = keys.mainOf(selected);
+        ObjectHandle current = keys.inStage(selected, Key.Stage.CURRENT)
+                .orElseGet(series::getLast)
+                .key();
+        List<Key.Version> versions = series.stream()
+                .flatMap(it -> version(it, it.key().equals(current) || it.key().equals(named)).stream())
+                .toList();
+        ObjectHandle id = series.getFirst().series();
+        return Optional.of(new Key(
+                        id,
+                        versions,
+                        selected,
+                        series.stream().flatMap(it -> it.schedule().stream()).findFirst(),
+                        keys.versions().deletionOf(id).map(it -> it.inEpoch(clock.epoch()))))
+                .filter(_ -> !versions.isEmpty());
+    }
+
+    private Optional<Key.Version> version(VersionRecord record, boolean isDetailed) {
+        List<Part> parts = keys.partsOf(record.key()).stream()
+                .filter(access::sees)
+                .map(handle -> keys.part(handle).orElseGet(() -> new Part(handle, Attributes.NONE)))
+                .toList();
+        if (parts.isEmpty()) {
+            return Optional.empty();
+        }
+        Part main = parts.getFirst();
+        KeyValidity validity = KeyValidity.of(keys.effective(main));
+        Optional<UseCount> used = parts.stream()
+                .flatMap(part -> state.usage().of(part.handle()).totals().used().stream())
+                .reduce(UseCount::plus);
+        Duplicates duplicates = state.lifecycles().duplicates();
+        return Optional.of(new Key.Version(
+                record.number(),
+                record.stage(),
+                record.sinceMillis(),
+                parts.stream()
+                        .map(part -> shown(part, part.handle().equals(main.handle()), isDetailed))
+                        .toList(),
+                validity.stateAt(clock.millis()),
+                new KeyStatus(true, state.lifecycles().states().of(main.handle()), validity),
+                new KeyTotals(state.usage().of(main.handle()).totals().created(), used),
+                duplicates.copied().contains(main.handle()),
+                isInBackup(main, duplicates.backedUpTo())));
+    }
+
+    /** Any older object may have the value of a copy. Backups leave out stateful keys. */
+    private static boolean isInBackup(Part main, Optional<ObjectHandle> backedUpTo) {
+        return main.attributes().keyType().filter(KeyType::isStateful).isEmpty()
+                && (main.attributes().has(AttributeType.VENDOR_COPY_OF)
+                        ? backedUpTo.isPresent()
+                        : Duplicates.isInBackup(main.handle(), backedUpTo));
+    }
+
+    private Part shown(Part part, boolean isMain, boolean isDetailed) {
+        LimitedKey stored = state.lifecycles().limits().key(part.handle());
+        LimitedKey limited = state.lifecycles().limits().epoch() == clock.epoch() ? stored : stored.restored();
+        Optional<LimitStatus> limits = Optional.of(limited)
+                .filter(it -> !it.limits().isEmpty() && (isMain || isDetailed))
+                .map(it -> it.status(clock.today()));
+        Attributes.Builder shown = Attributes.builder();
+        part.attributes().objectClass().ifPresent(shown::put);
+        if (part.attributes().size() > 0 && (isMain || isDetailed)) {
+            int longest = !isDetailed ? SHORT_VALUE_BYTES : isMain ? LONG_VALUE_BYTES : NAME_BYTES;
+            shorten(keys.effective(part), longest, shown);
+        }
+        return new Part(part.handle(), shown.build(), limits);
+    }
+
+    private static void shorten(Attributes all, int longest, Attributes.Builder shown) {
+        all.forEach((type, value) -> {
+            boolean isShort = value instanceof AttributeValue.Bytes(Octets bytes)
+                    ? bytes.length() <= (type == AttributeType.ID ? Math.max(longest, NAME_BYTES) : longest)
+                    : longest == LONG_VALUE_BYTES
+                            || (type.kind() != AttributeType.Kind.TEMPLATE
+                                    && type.kind() != AttributeType.Kind.MECHANISMS);
+            if (isShort && type != AttributeType.VALUE) {
+                shown.put(type, value);
+            }
+        });
+        all.bytes(AttributeType.MODULUS)
+                .ifPresent(
+                        it -> shown.put(AttributeType.MODULUS_BITS, new BigInteger(1, it.toByteArray()).bitLength()));
+        all.bytes(AttributeType.LABEL)
+                .ifPresent(it -> shown.put(
+                        AttributeType.LABEL,
+                        Octets.copyOf(it.toByteArray(), 0, Math.min(it.length(), Math.max(longest, NAME_BYTES)))));
+    }
+
+    private KeyPage page(KeyQuestion.ListPage it) {
+        String text = it.labelPart().toLowerCase(Locale.ROOT);
+        Iterator<ObjectHandle> rest =
+                state.objects().navigableKeySet().tailSet(it.after(), false).iterator();
+        List<Key> found = new ArrayList<>();
+        ObjectHandle reached = it.after();
+        long bytes = 0;
+        for (int looked = 0;
+                rest.hasNext() && looked < MAX_SCANNED && found.size() < Math.max(1, it.limit());
+                looked++) {
+            ObjectHandle next = rest.next();
+            Optional<Key> key = isListed(next) && isSearched(next, text) ? listed(next) : Optional.empty();
+            bytes += key.map(KeyViews::bytesOf).orElse(0L);
+            if (bytes > MAX_PAGE_BYTES && !found.isEmpty()) {
+                return new KeyPage(token(), List.copyOf(found), reached, false);
+            }
+            key.ifPresent(found::add);
+            reached = next;
+        }
+        return new KeyPage(token(), List.copyOf(found), reached, !rest.hasNext());
+    }
+
+    private Optional<Key> listed(ObjectHandle oldest) {
+        return whole(
+                keys.inStage(oldest, Key.Stage.CURRENT).map(VersionRecord::key).orElse(oldest));
+    }
+
+    /** Nothing is known about a locked object that holds no key material. */
+    private boolean isListed(ObjectHandle object) {
+        StoredObject stored = state.object(object).orElseThrow();
+        return (!stored.isPrivate() || state.hasDataKey() || stored.material().isPresent())
+                && keys.recordOf(object).isEmpty()
+                && keys.versions().isOldest(object);
+    }
+
+    private boolean isSearched(ObjectHandle main, String text) {
+        return text.isEmpty()
+                || keys.seriesOf(main).stream()
+                        .flatMap(version -> keys.partsOf(version.key()).stream())
+                        .filter(access::sees)
+                        .flatMap(handle -> keys.part(handle).stream())
+                        .anyMatch(part -> part.bytes(AttributeType.ID).toHex().equals(text)
+                                || new String(part.label().toByteArray(), StandardCharsets.UTF_8)
+                                        .toLowerCase(Locale.ROOT)
+                                        .contains(text));
+    }
+
+    private static long bytesOf(Key key) {
+        return (long) key.versions().size() * VERSION_BYTES
+                + key.versions().stream()
+                        .flatMap(version -> version.parts().stream())
+                        .mapToLong(part -> bytesOf(part.attributes()))
+                        .sum();
+    }
+
+    private static long bytesOf(Attributes attributes) {
+        return attributes.asMap().values().stream()
+                .mapToLong(value -> ATTRIBUTE_BYTES
+                        + switch (value) {
+                            case AttributeValue.Bytes(Octets bytes) -> bytes.length();
+                            case AttributeValue.Nested(Attributes template) -> bytesOf(template);
+                            case AttributeValue.MechanismNames it ->
+                                (long) it.value().size() * ATTRIBUTE_BYTES;
+                            case AttributeValue _ -> 0;
+                        })
+                .sum();
+    }
+
+    private String token() {
+        return state.identity().map(TokenState.Identity::label).orElse("");
+    }
+
+    /** The state of a destroyed key needs a grant on all objects. */
+    private KeyQuestion.Answer status(ObjectHandle key) {
+        boolean isShown = state.object(key).isPresent()
+                ? access.sees(key)
+                : access.policy().seesAllObjects(state.slot());
+        return new KeyStateDecisions(keys)
+                .status(key)
+                .filter(_ -> isShown)
+                .<KeyQuestion.Answer>map(KeyQuestion.StateRead::new)
+                .orElseGet(() -> new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY));
+    }
+
+    private KeyQuestion.Answer plan(KeyQuestion.PlanSuccessor it) {
+        if (!access.sees(it.key())) {
+            return new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY);
+        }
+        RotationDecisions rotation = new RotationDecisions(access, clock);
+        return switch (rotation.refusal(it.key(), it.terms(), true).orElse(null)) {
+            case null ->
+                new KeyQuestion.Planned(rotation.successor(it.key(), it.id()).orElseThrow());
+            case Decision.Refused<TokenEvent>(Fault fault) -> new KeyQuestion.Failed(fault);
+            case Decision.Accepted<TokenEvent>(List<TokenEvent> _, Result.KeyRefused(KeyRefusal reason)) ->
+                new KeyQuestion.Refused(reason);
+            case Decision<TokenEvent> other -> throw new IllegalStateException("not a refusal: " + other);
+        };
+    }
+
+    private DueKeys due() {
+        VersionLedger ledger = keys.versions();
+        List<VersionRecord> scheduled = ledger.scheduled().stream()
+                .flatMap(key -> ledger.of(key).stream())
+                .toList();
+        Stream<DueKeys.Due> rotations = scheduled.stream()
+                .filter(it -> it.dueMillis().filter(clock::hasReached).isPresent())
+                .map(it -> due(it.key(), false, obstacle(it.key())));
+        Stream<DueKeys.Due> deletions = ledger.deletions().entrySet().stream()
+                .filter(it -> clock.hasReached(it.getValue().dueMillis()))
+                .map(it -> due(
+                        ledger.inSeries(it.getKey()).getLast().key(),
+                        true,
+                        Optional.of(KeyRefusal.DELETION_HELD)
+                                .filter(_ ->
+                                        it.getValue().inEpoch(clock.epoch()).isHeld())));
+        Optional<Long> next = Stream.concat(
+                        scheduled.stream().flatMap(it -> it.dueMillis().stream()),
+                        ledger.deletions().values().stream().map(ScheduledDeletion::dueMillis))
+                .filter(due -> !clock.hasReached(due))
+                .min(Comparator.naturalOrder())
+                .map(due -> clock.isAgreed() ? due - clock.millis() : UNAGREED_MILLIS);
+        return new DueKeys(
+                token(),
+                Stream.concat(deletions, rotations)
+                        .sorted(Comparator.comparing(
+                                (DueKeys.Due it) -> it.obstacle().isPresent()))
+                        .limit(MAX_DUE)
+                        .toList(),
+                next);
+    }
+
+    private DueKeys.Due due(ObjectHandle main, boolean isDeletion, Optional<KeyRefusal> obstacle) {
+        String name = keys.partsOf(main).stream()
+                .flatMap(handle -> keys.part(handle).stream())
+                .map(part -> Printable.shortened(new String(part.label().toByteArray(), StandardCharsets.UTF_8)))
+                .filter(label -> !label.isEmpty())
+                .findFirst()
+                .orElse("");
+        return new DueKeys.Due(main, name, isDeletion, obstacle);
+    }
+
+    private Optional<KeyRefusal> obstacle(ObjectHandle key) {
+        if (keys.inStage(key, Key.Stage.STAGED).isPresent()) {
+            return Optional.of(KeyRefusal.ALREADY_STAGED);
+        }
+        if (keys.stateOf(key, clock.millis()) != KeyState.ACTIVE) {
+            return Optional.of(KeyRefusal.WRONG_STATE);
+        }
+        return keys.part(key).isEmpty() ? Optional.of(KeyRefusal.NO_LOGIN) : Optional.empty();
+    }
+}

@@ -1,0 +1,231 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which keys the objects of one creation belong to. Anyone can copy a public key or an ID, so a match is
+ * recorded only if the creator is entitled to the existing object. Not thread-safe.
+ */
+final class PartDecisions {
+    /** Bounds the work if very many objects have the same ID or public key. */
+    private static final int MAX_CANDIDATES = 64;
+
+    private final TokenKeys keys;
+    private final TokenCommand.CreateObjects creation;
+    private final List<Part> created;
+
+    /** By part. */
+    private final Map<ObjectHandle, PartRecord> records = new TreeMap<>();
+
+    private @Nullable AccessPolicy policy;
+
+    private PartDecisions(TokenKeys keys, TokenCommand.CreateObjects creation, List<Part> created) {
+        this.keys = keys;
+        this.creation = creation;
+        this.created = created;
+    }
+
+    /** Adds the records of parts to a creation, or refuses it because a name is taken. */
+    static Decision<TokenEvent> completed(
+            TokenKeys keys, TokenCommand.CreateObjects creation, TokenEvent.ObjectsCreated event, Result result) {
+        PartDecisions parts = new PartDecisions(keys, creation, keys.read(event.objects()));
+        parts.relate();
+        return (creation.needsFreeName() ? parts.takenName() : Optional.<Decision<TokenEvent>>empty())
+                .orElseGet(() -> new Decision.Accepted<>(
+                        Stream.concat(Stream.of(event), parts.event().stream()).toList(), result));
+    }
+
+    /** Whether a public key or certificate is that of a key. One that states no public key belongs by its ID. */
+    static boolean matches(Part companion, Part main) {
+        boolean isCertificate = companion.is(ObjectClass.CERTIFICATE);
+        if (!isCompanion(companion)
+                || !(main.is(ObjectClass.PRIVATE_KEY) || (isCertificate && main.is(ObjectClass.PUBLIC_KEY)))) {
+            return false;
+        }
+        return companion.bytes(AttributeType.PUBLIC_KEY_INFO).isEmpty()
+                ? companion.bytes(AttributeType.ID).equals(main.bytes(AttributeType.ID))
+                        && isNamedAlike(companion, main)
+                : share(AttributeType.PUBLIC_KEY_INFO, companion, main);
+    }
+
+    private static boolean isCompanion(Part part) {
+        return part.is(ObjectClass.PUBLIC_KEY) || part.is(ObjectClass.CERTIFICATE);
+    }
+
+    private static boolean share(AttributeType type, Part one, Part other) {
+        return !one.bytes(type).isEmpty() && one.bytes(type).equals(other.bytes(type));
+    }
+
+    private static boolean isNamedAlike(Part one, Part other) {
+        return share(AttributeType.ID, one, other) || share(AttributeType.LABEL, one, other);
+    }
+
+    /** Public keys first, so that certificates find them in their final place. */
+    private void relate() {
+        Stream.of(ObjectClass.PUBLIC_KEY, ObjectClass.CERTIFICATE)
+                .flatMap(objectClass -> created.stream().filter(part -> part.is(objectClass)))
+                .forEach(this::join);
+        created.stream()
+                .filter(part -> part.is(ObjectClass.PRIVATE_KEY) || part.is(ObjectClass.PUBLIC_KEY))
+                .filter(part -> !records.containsKey(part.handle()) && !isJustGenerated(part))
+                .forEach(this::adopt);
+    }
+
+    /** No older object can have the public key of a pair that this creation has generated. */
+    private boolean isJustGenerated(Part key) {
+        return created.size() == 2 && key.attributes().flag(AttributeType.LOCAL);
+    }
+
+    /** Records a new public key or certificate as a part of the best key that it matches. */
+    private void join(Part companion) {
+        best(companion, created.stream())
+                .or(() -> best(
+                        companion,
+                        near(companion, ObjectClass.PRIVATE_KEY, ObjectClass.PUBLIC_KEY)
+                                .filter(key -> isEntitled(companion, key))))
+                .ifPresent(
+                        key -> record(companion.handle(), mainOf(key.handle()), companion.is(ObjectClass.CERTIFICATE)));
+    }
+
+    /** If a key was copied or imported twice, the ID decides, and then the label. */
+    private Optional<Part> best(Part companion, Stream<Part> candidates) {
+        return candidates
+                .filter(key -> matches(companion, key) && hasRoom(mainOf(key.handle()), 1))
+                .filter(key -> isWanted(companion, key))
+                .min(Comparator.comparing((Part key) -> !share(AttributeType.ID, companion, key))
+                        .thenComparing(key -> !share(AttributeType.LABEL, companion, key))
+                        .thenComparing(key -> !key.is(ObjectClass.PRIVATE_KEY)));
+    }
+
+    /** A second public key under another name is a key of its own. */
+    private boolean isWanted(Part companion, Part key) {
+        return companion.is(ObjectClass.CERTIFICATE)
+                || isNamedAlike(companion, key)
+                || companionsOf(mainOf(key.handle())).allMatch(PartRecord::isCertificate);
+    }
+
+    /** Gives a new key the public key and certificates that were stored before it. */
+    private void adopt(Part key) {
+        for (Part lone :
+                near(key, ObjectClass.PUBLIC_KEY, ObjectClass.CERTIFICATE).toList()) {
+            List<PartRecord> own = companionsOf(lone.handle()).toList();
+            // A scheduled deletion has a version record, and must not spread to the new key.
+            if (matches(lone, key)
+                    && mainOf(lone.handle()).equals(lone.handle())
+                    && keys.versions().of(lone.handle()).isEmpty()
+                    && hasRoom(key.handle(), 1 + own.size())
+                    && isWanted(lone, key)
+                    && isEntitled(key, lone)) {
+                record(lone.handle(), key.handle(), lone.is(ObjectClass.CERTIFICATE));
+                own.forEach(it -> record(it.part(), key.handle(), it.isCertificate()));
+            }
+        }
+    }
+
+    /** The stored objects with the ID, the label or the public key of a new one. */
+    private Stream<Part> near(Part object, ObjectClass... classes) {
+        Octets info = object.bytes(AttributeType.PUBLIC_KEY_INFO);
+        return Stream.concat(
+                        Stream.of(AttributeType.ID, AttributeType.LABEL)
+                                .map(type -> keys.having(type, object.bytes(type))),
+                        Stream.of(classes).map(objectClass -> keys.withPublicKey(objectClass, info)))
+                .flatMap(some -> some.limit(MAX_CANDIDATES))
+                .distinct();
+    }
+
+    /** Whether the creator of {@code added} may make one key of it and of the version that {@code existing} is in. */
+    private boolean isEntitled(Part added, Part existing) {
+        ObjectHandle handle = mainOf(existing.handle());
+        Optional<KeyUser> creator =
+                keys.state().usage().of(handle).totals().created().map(UserAndTime::user);
+        if (creator.equals(Optional.of(creation.by().user()))) {
+            return true;
+        }
+        // Without the data key, the public key stands for its private key.
+        Part main = keys.part(handle).orElse(existing);
+        boolean hasPrivateKey =
+                keys.state().object(handle).flatMap(StoredObject::material).isPresent();
+        // Another application may have planted a public key or certificate, to be given the private key.
+        boolean isGenuine = hasPrivateKey
+                || creator.filter(KeyUser::isOperator).isPresent()
+                || share(AttributeType.LABEL, added, main);
+        return isGenuine && manages(main.attributes());
+    }
+
+    /** An application that may only create objects must not attach them to the keys of others. */
+    private boolean manages(Attributes key) {
+        if (policy == null) {
+            policy = Requester.policyOf(creation.grants());
+        }
+        SlotId slot = keys.state().slot();
+        return policy.permits(Right.CREATE, slot, key)
+                && (policy.permits(Right.DESTROY, slot, key) || policy.permitsOneOf(Right.USE, slot, key));
+    }
+
+    private ObjectHandle mainOf(ObjectHandle object) {
+        PartRecord record = records.get(object);
+        return record == null ? keys.mainOf(object) : record.main();
+    }
+
+    private Stream<PartRecord> companionsOf(ObjectHandle main) {
+        return Stream.concat(
+                keys.companionsOf(main).stream().filter(it -> !records.containsKey(it.part())),
+                records.values().stream().filter(it -> it.main().equals(main)));
+    }
+
+    private boolean hasRoom(ObjectHandle main, int more) {
+        return companionsOf(main).count() + more < Key.MAX_PARTS;
+    }
+
+    /** A new public key gives the other parts a further holder, so they are recorded again. */
+    private void record(ObjectHandle part, ObjectHandle main, boolean isCertificate) {
+        if (!isCertificate) {
+            companionsOf(main).toList().forEach(it -> records.put(it.part(), it));
+        }
+        records.put(part, new PartRecord(part, main, isCertificate));
+    }
+
+    private Optional<TokenEvent> event() {
+        boolean revokes = records.keySet().stream().anyMatch(keys.state().objects()::containsKey);
+        return records.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new TokenEvent.PartsRecorded(List.copyOf(records.values()), revokes));
+    }
+
+    /** Private objects have names too, so this needs the data key. */
+    private Optional<Decision<TokenEvent>> takenName() {
+        if (!keys.state().hasDataKey()) {
+            return Optional.of(KeyDecisions.refused(KeyRefusal.NO_LOGIN));
+        }
+        if (isTaken(AttributeType.LABEL)) {
+            return Optional.of(KeyDecisions.refused(KeyRefusal.NAME_TAKEN));
+        }
+        return isTaken(AttributeType.ID) ? Optional.of(KeyDecisions.refused(KeyRefusal.ID_TAKEN)) : Optional.empty();
+    }
+
+    private boolean isTaken(AttributeType name) {
+        return created.stream()
+                .anyMatch(part -> keys.having(name, part.bytes(name))
+                        .anyMatch(other -> !mainOf(other.handle()).equals(mainOf(part.handle()))));
+    }
+}

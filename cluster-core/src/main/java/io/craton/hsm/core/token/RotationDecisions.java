@@ -1,0 +1,385 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.Rotation.Member;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Decides the changes of the versions of a key. The events of one change are written together, so a successor never
+ * exists without its record, and a label never names two versions. Pure.
+ */
+final class RotationDecisions {
+    /** Half of the largest event. */
+    private static final int MAX_ATTRIBUTE_BYTES = 1 << 20;
+
+    private final KeyAccess access;
+    private final TokenKeys keys;
+    private final TokenState state;
+    private final KeyClock clock;
+
+    RotationDecisions(KeyAccess access, KeyClock clock) {
+        this.access = access;
+        this.keys = access.keys();
+        this.state = keys.state();
+        this.clock = clock;
+    }
+
+    /** How to generate the successor of the current version. Empty if that is unreadable or cannot be generated. */
+    Optional<Successor> successor(ObjectHandle key, Octets id) {
+        return keys.inStage(key, Key.Stage.CURRENT).flatMap(keys::member).flatMap(current -> {
+            Optional<LocalDate> created =
+                    state.usage().of(current.version().key()).totals().created().map(it -> date(it.atMillis()));
+            return Successor.of(
+                            keys.effective(current.parts().getFirst()),
+                            current.first(ObjectClass.PUBLIC_KEY).map(keys::effective),
+                            id)
+                    .map(it -> it.validFrom(date(clock.millis()), created));
+        });
+    }
+
+    private static LocalDate date(long millis) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC);
+    }
+
+    /** Why no version can be added to the key now. See {@link KeyCommand.AddVersion}. */
+    Optional<Decision<TokenEvent>> refusal(ObjectHandle key, Optional<VersionTerms> terms, boolean isGenerated) {
+        Optional<VersionRecord> current = keys.inStage(key, Key.Stage.CURRENT);
+        if (current.isEmpty()) {
+            return Optional.of(KeyDecisions.refused(KeyRefusal.NOT_CURRENT));
+        }
+        if (!terms.map(it -> isPeriod(it.overlapMillis())).orElse(isGenerated)) {
+            return Optional.of(Decision.refused(Fault.ARGUMENTS_BAD));
+        }
+        return access.refusal(List.of(current.get().key()), Right.LIFECYCLE)
+                .or(() -> unsuitable(current.get(), isGenerated)
+                        .or(() -> obstacle(keys.member(current.get()).orElseThrow(), terms))
+                        .map(KeyDecisions::refused));
+    }
+
+    private static boolean isPeriod(long millis) {
+        return millis >= 0 && millis <= RotationSchedule.MAX_MILLIS;
+    }
+
+    /** Why the key can have neither a successor nor a schedule. */
+    private Optional<KeyRefusal> unsuitable(VersionRecord version, boolean isGenerated) {
+        Member member = keys.member(version).orElse(null);
+        if (member == null) {
+            return Optional.of(KeyRefusal.NO_LOGIN);
+        }
+        if (version.stage() != Key.Stage.CURRENT) {
+            return Optional.of(KeyRefusal.NOT_CURRENT);
+        }
+        Part main = member.parts().getFirst();
+        boolean hasSuccessors = isGenerated
+                ? successor(version.key(), Octets.EMPTY)
+                        .filter(Successor::isValid)
+                        .isPresent()
+                : main.is(ObjectClass.PRIVATE_KEY) || main.is(ObjectClass.SECRET_KEY) || main.is(ObjectClass.DATA);
+        if (!version.hasValidNumber() || !hasSuccessors) {
+            return Optional.of(KeyRefusal.NOT_ROTATABLE);
+        }
+        // Java gives only the certificate a label.
+        int length = member.parts().stream()
+                .mapToInt(part -> part.label().length())
+                .max()
+                .orElse(0);
+        return length == 0 || length > Rotation.MAX_LABEL_BYTES ? Optional.of(KeyRefusal.NO_LABEL) : Optional.empty();
+    }
+
+    private Optional<KeyRefusal> obstacle(Member current, Optional<VersionTerms> terms) {
+        VersionRecord version = current.version();
+        if (terms.filter(it -> it.ifVersion() != version.number()).isPresent()) {
+            return Optional.of(KeyRefusal.NOT_CURRENT);
+        }
+        if (keys.inStage(version.key(), Key.Stage.STAGED).isPresent()) {
+            return Optional.of(KeyRefusal.ALREADY_STAGED);
+        }
+        if (terms.isEmpty() && version.dueMillis().filter(clock::hasReached).isEmpty()) {
+            return Optional.of(KeyRefusal.NOT_DUE);
+        }
+        if (terms.isEmpty() ? stateOf(version) != KeyState.ACTIVE : isOnHold(version)) {
+            return Optional.of(KeyRefusal.WRONG_STATE);
+        }
+        if (keys.seriesOf(version.key()).size() >= VersionLedger.MAX_VERSIONS) {
+            return Optional.of(KeyRefusal.TOO_MANY_VERSIONS);
+        }
+        return isLabelTaken(current, version.number()) || isLabelTaken(current, Rotation.nextNumber(current))
+                ? Optional.of(KeyRefusal.LABEL_IN_USE)
+                : Optional.empty();
+    }
+
+    private boolean isLabelTaken(Member member, int number) {
+        return Rotation.isLabelTaken(member, number, label -> keys.having(AttributeType.LABEL, label));
+    }
+
+    private KeyState stateOf(VersionRecord version) {
+        return keys.stateOf(version.key(), clock.millis());
+    }
+
+    /** An active successor would undo a suspension, or a start date in the future. */
+    private boolean isOnHold(VersionRecord version) {
+        KeyState present = stateOf(version);
+        return present == KeyState.SUSPENDED || present == KeyState.PRE_ACTIVE;
+    }
+
+    Decision<TokenEvent> add(KeyCommand.AddVersion it) {
+        if (it.objects().isEmpty() || it.objects().size() > Key.MAX_PARTS) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        Octets uid = it.objects().getFirst().uid();
+        for (VersionRecord version : keys.seriesOf(it.key())) {
+            if (state.object(version.key()).orElseThrow().uid().equals(uid)) {
+                return new Decision.Accepted<>(List.of(), new Result.Objects(keys.partsOf(version.key())));
+            }
+        }
+        return refusal(it.key(), it.terms(), it.plan().isPresent()).orElseGet(() -> {
+            Member current = keys.inStage(it.key(), Key.Stage.CURRENT)
+                    .flatMap(keys::member)
+                    .orElseThrow();
+            List<StoredObject> created = keys.numbered(it.objects());
+            List<Part> parts = keys.read(created);
+            if (parts.size() < created.size()) {
+                return KeyDecisions.refused(KeyRefusal.NO_LOGIN);
+            }
+            return (it.plan().isPresent() ? outdated(it.key(), it.plan().get()) : unfit(current, parts))
+                    .map(KeyDecisions::refused)
+                    .orElseGet(() -> added(current, named(current, parts), created, it.terms()));
+        });
+    }
+
+    private Optional<KeyRefusal> outdated(ObjectHandle key, Successor plan) {
+        return successor(key, plan.key().bytes(AttributeType.ID).orElse(Octets.EMPTY))
+                        .equals(Optional.of(plan))
+                ? Optional.empty()
+                : Optional.of(KeyRefusal.CHANGED);
+    }
+
+    /** Why supplied objects cannot be the next version. */
+    private Optional<KeyRefusal> unfit(Member current, List<Part> parts) {
+        Attributes before = current.parts().getFirst().attributes();
+        Part main = parts.getFirst();
+        if (!Stream.of(AttributeType.CLASS, AttributeType.KEY_TYPE, AttributeType.PRIVATE)
+                .allMatch(type -> before.get(type).equals(main.attributes().get(type)))) {
+            return Optional.of(KeyRefusal.OTHER_KIND);
+        }
+        if (!parts.stream().skip(1).allMatch(part -> PartDecisions.matches(part, main))) {
+            return Optional.of(KeyRefusal.WRONG_CERTIFICATE);
+        }
+        return parts.stream()
+                .flatMap(part -> keys.having(AttributeType.ID, part.bytes(AttributeType.ID)))
+                .findAny()
+                .map(_ -> KeyRefusal.ID_TAKEN);
+    }
+
+    /** The new version with the labels of the current one, whatever labels the requester gave it. */
+    private static Member named(Member current, List<Part> parts) {
+        return new Member(
+                current.version().successor(parts.getFirst().handle(), Rotation.nextNumber(current)),
+                parts.stream()
+                        .map(part -> part.with(part.attributes().toBuilder()
+                                .put(
+                                        AttributeType.LABEL,
+                                        current.labelOfCounterpart(part)
+                                                .orElseGet(current.parts().getFirst()::label))
+                                .build()))
+                        .toList());
+    }
+
+    private Decision<TokenEvent> added(
+            Member current, Member successor, List<StoredObject> created, Optional<VersionTerms> asked) {
+        VersionTerms terms = asked.orElseGet(() -> {
+            RotationSchedule schedule = current.version().schedule().orElseThrow();
+            return new VersionTerms(
+                    current.version().number(),
+                    schedule.overlapMillis(),
+                    schedule.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED);
+        });
+        boolean isStaged = switch (terms.staging()) {
+            case ALWAYS -> true;
+            case NEVER -> false;
+            case IF_NEEDED ->
+                missing(
+                                current,
+                                successor,
+                                KeyLimits.of(successor.parts().getFirst().attributes()))
+                        .isPresent();
+        };
+        List<PartRecord> records = successor.parts().stream()
+                .skip(1)
+                .map(part -> new PartRecord(part.handle(), successor.version().key(), part.is(ObjectClass.CERTIFICATE)))
+                .toList();
+        Stream<TokenEvent> recorded =
+                records.isEmpty() ? Stream.empty() : Stream.of(new TokenEvent.PartsRecorded(records, false));
+        return isStaged
+                ? written(Rotation.staging(current, successor, clock.millis()), created, recorded)
+                : written(
+                        Rotation.promoting(Optional.of(current), successor, clock.millis()),
+                        created,
+                        Stream.concat(recorded, deactivation(current, terms.overlapMillis())));
+    }
+
+    Decision<TokenEvent> complete(ObjectHandle key, KeyChange.CompleteRotation it) {
+        VersionRecord version = keys.versionOf(key);
+        Optional<VersionRecord> before = keys.inStage(key, Key.Stage.CURRENT);
+        List<ObjectHandle> both = Stream.concat(Stream.of(version), before.stream())
+                .map(VersionRecord::key)
+                .toList();
+        return access.refusal(both, Right.LIFECYCLE).orElseGet(() -> {
+            if (!isPeriod(it.overlapMillis())) {
+                return Decision.refused(Fault.ARGUMENTS_BAD);
+            }
+            if (version.stage() != Key.Stage.STAGED) {
+                boolean isRepeated = version.stage() == Key.Stage.CURRENT && version.sinceMillis() > 0;
+                return isRepeated ? Decision.unchanged() : KeyDecisions.refused(KeyRefusal.NOT_STAGED);
+            }
+            Optional<Member> staged = keys.member(version);
+            Optional<Member> current = before.flatMap(keys::member);
+            return staged.isEmpty() || current.isPresent() != before.isPresent()
+                    ? KeyDecisions.refused(KeyRefusal.NO_LOGIN)
+                    : complete(current, staged.get(), it);
+        });
+    }
+
+    private Decision<TokenEvent> complete(Optional<Member> current, Member staged, KeyChange.CompleteRotation it) {
+        if (stateOf(staged.version()) != KeyState.ACTIVE
+                || current.filter(one -> isOnHold(one.version())).isPresent()) {
+            return KeyDecisions.refused(KeyRefusal.WRONG_STATE);
+        }
+        if (current.filter(one -> isLabelTaken(one, one.version().number())).isPresent()) {
+            return KeyDecisions.refused(KeyRefusal.LABEL_IN_USE);
+        }
+        if (current.filter(one -> Rotation.isAmbiguous(one, staged.version().number()))
+                .isPresent()) {
+            return KeyDecisions.refused(KeyRefusal.AMBIGUOUS_LABEL);
+        }
+        return current.filter(_ -> !it.force())
+                .flatMap(one -> missing(one, staged, limitsOf(staged)))
+                .map(KeyDecisions::refused)
+                .orElseGet(() -> written(
+                        Rotation.promoting(current, staged, clock.millis()),
+                        List.of(),
+                        current.stream().flatMap(one -> deactivation(one, it.overlapMillis()))));
+    }
+
+    /** @param limits of {@code next}; the current version may have got its own after that was staged */
+    private Optional<KeyRefusal> missing(Member current, Member next, KeyLimits limits) {
+        return Rotation.missing(current, next)
+                .or(() -> limits.withoutOneTimeKeys().tighten(limitsOf(current).withoutOneTimeKeys())
+                        ? Optional.empty()
+                        : Optional.of(KeyRefusal.NO_LIMITS));
+    }
+
+    private KeyLimits limitsOf(Member member) {
+        return state.lifecycles().limits().key(member.version().key()).limits();
+    }
+
+    private Decision<TokenEvent> written(Rotation step, List<StoredObject> created, Stream<TokenEvent> following) {
+        if (step.objects().size() > Rotation.MAX_OBJECTS
+                || state.objects().size() + created.size() > TokenLimits.MAX_OBJECTS
+                || !step.objects().stream().allMatch(part -> ObjectRules.fitsOneObject(part.attributes()))) {
+            return KeyDecisions.refused(KeyRefusal.TOO_LARGE);
+        }
+        Map<ObjectHandle, StoredObject> added = new TreeMap<>();
+        created.forEach(object -> added.put(object.handle(), object));
+        List<StoredObject> objects = step.objects().stream()
+                .map(part -> keys.reader()
+                        .withAttributes(
+                                state.object(part.handle())
+                                        .orElseGet(() -> Objects.requireNonNull(added.get(part.handle()))),
+                                part.attributes()))
+                .toList();
+        if (objects.stream().mapToInt(object -> object.attributes().length()).sum() > MAX_ATTRIBUTE_BYTES) {
+            return KeyDecisions.refused(KeyRefusal.TOO_LARGE);
+        }
+        Optional<UserAndTime> creator =
+                Optional.of(new UserAndTime(access.by().user(), clock.millis())).filter(_ -> !created.isEmpty());
+        return new Decision.Accepted<>(
+                Stream.concat(Stream.of(new TokenEvent.KeyRotated(objects, step.versions(), creator)), following)
+                        .toList(),
+                new Result.Objects(List.copyOf(added.keySet())));
+    }
+
+    /**
+     * The end is recorded now, so it takes effect by cluster time, without a login or a timer. Like every change of
+     * state, it covers the originals of a copy on which the requester has the right. Data has no state.
+     */
+    private Stream<TokenEvent> deactivation(Member previous, long overlapMillis) {
+        Part main = previous.parts().getFirst();
+        if (!main.isKey()) {
+            return Stream.empty();
+        }
+        UserAndTime end = new UserAndTime(access.by().user(), clock.millis() + overlapMillis);
+        return Stream.of(new TokenEvent.KeyStatesChanged(
+                Stream.concat(
+                                keys.keysOf(main.handle()),
+                                KeyCopies.originals(main.attributes()).stream()
+                                        .filter(original -> access.permits(Right.LIFECYCLE, original)))
+                        .distinct()
+                        .toList(),
+                new StateChange(KeyState.DEACTIVATED, "Replaced by a newer version", end),
+                overlapMillis == 0 ? StateChange.Effect.IMMEDIATE : StateChange.Effect.SCHEDULED_END));
+    }
+
+    Decision<TokenEvent> schedule(ObjectHandle key, KeyChange.SetSchedule it) {
+        VersionRecord version = keys.versionOf(key);
+        if (it.everyMillis() == 0
+                || !Stream.of(it.everyMillis(), it.overlapMillis(), it.firstMillis())
+                        .allMatch(RotationDecisions::isPeriod)) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        if (version.schedule().isEmpty() && keys.versions().scheduled().size() >= VersionLedger.MAX_SCHEDULES) {
+            return KeyDecisions.refused(KeyRefusal.TOO_MANY_SCHEDULES);
+        }
+        RotationSchedule schedule = new RotationSchedule(
+                it.everyMillis(), it.overlapMillis(), it.isStaged(), clock.millis() + it.firstMillis());
+        return access.refusal(List.of(version.key()), Right.LIFECYCLE)
+                .or(() -> unsuitable(version, true).map(KeyDecisions::refused))
+                .orElseGet(() -> Decision.accepted(recording(version.with(Optional.of(schedule))), Result.NOTHING));
+    }
+
+    Decision<TokenEvent> unschedule(ObjectHandle key) {
+        VersionRecord version = keys.inStage(key, Key.Stage.CURRENT).orElseGet(() -> keys.versionOf(key));
+        return access.refusal(List.of(version.key()), Right.LIFECYCLE)
+                .orElseGet(() -> version.schedule().isEmpty()
+                        ? Decision.unchanged()
+                        : Decision.accepted(recording(version.with(Optional.empty())), Result.NOTHING));
+    }
+
+    /** The event that writes one record, and changes no object. */
+    static TokenEvent recording(VersionRecord version) {
+        return new TokenEvent.KeyRotated(List.of(), List.of(version), Optional.empty());
+    }
+}

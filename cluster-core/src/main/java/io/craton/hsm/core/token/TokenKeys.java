@@ -1,0 +1,205 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.VersionLabels;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The keys of a token in one state. It follows the ledgers and the reader's index, and never scans the objects. Its
+ * parts have their stored attributes.
+ */
+public record TokenKeys(TokenState state, ObjectReader reader) {
+    /** The object, if it exists and is readable. */
+    public Optional<Part> part(ObjectHandle handle) {
+        return state.object(handle).flatMap(reader::read).map(it -> new Part(handle, it));
+    }
+
+    /** The readable objects with this CKA_LABEL or CKA_ID; none for an empty value. */
+    Stream<Part> having(AttributeType type, Octets value) {
+        return value.isEmpty()
+                ? Stream.empty()
+                : reader.candidates(type, value)
+                        .flatMap(handle -> part(handle).stream())
+                        .filter(part -> part.bytes(type).equals(value));
+    }
+
+    /** The readable objects of a class that state this public key; none for an empty value. */
+    Stream<Part> withPublicKey(ObjectClass objectClass, Octets info) {
+        return info.isEmpty()
+                ? Stream.empty()
+                : reader.candidates(objectClass, info)
+                        .flatMap(handle -> part(handle).stream())
+                        .filter(part -> part.is(objectClass)
+                                && part.bytes(AttributeType.PUBLIC_KEY_INFO).equals(info));
+    }
+
+    /** A forged backup can name a main part that does not exist. */
+    Optional<PartRecord> recordOf(ObjectHandle part) {
+        return state.lifecycles().parts().of(part).filter(it -> state.objects().containsKey(it.main()));
+    }
+
+    /** The main part of the version that the object belongs to. */
+    ObjectHandle mainOf(ObjectHandle object) {
+        return recordOf(object).map(PartRecord::main).orElse(object);
+    }
+
+    List<PartRecord> companionsOf(ObjectHandle main) {
+        return state.lifecycles().parts().companionsOf(main);
+    }
+
+    /** All parts of a version, the main part first. */
+    List<ObjectHandle> partsOf(ObjectHandle main) {
+        return Stream.concat(Stream.of(main), companionsOf(main).stream().map(PartRecord::part))
+                .toList();
+    }
+
+    /** The parts of a version without its certificates. */
+    Stream<ObjectHandle> keysOf(ObjectHandle main) {
+        return Stream.concat(
+                Stream.of(main),
+                companionsOf(main).stream().filter(it -> !it.isCertificate()).map(PartRecord::part));
+    }
+
+    /** The other keys of the version, whose grants also cover this public key or certificate. None for a main part. */
+    public List<ObjectHandle> holdersOf(ObjectHandle object) {
+        return recordOf(object).stream()
+                .flatMap(it -> keysOf(it.main()))
+                .filter(key -> !key.equals(object))
+                .toList();
+    }
+
+    /**
+     * The keys that a change of state covers, which is more than the parts of one version. A private or secret key also
+     * stands for the originals that it was copied from, and for every key with its public key, such as a second import.
+     * A public key alone proves nothing, so it covers no other key. Copies are not listed, because they follow their
+     * originals. Private keys come before public ones, which any application could create in large numbers.
+     */
+    Stream<ObjectHandle> sharingValueWith(Part main) {
+        if (main.attributes()
+                .objectClass()
+                .filter(ObjectClass::holdsKeyMaterial)
+                .isEmpty()) {
+            return keysOf(main.handle());
+        }
+        Octets info = main.bytes(AttributeType.PUBLIC_KEY_INFO);
+        return Stream.of(
+                        keysOf(main.handle()),
+                        KeyCopies.originals(main.attributes()).stream(),
+                        withPublicKey(ObjectClass.PRIVATE_KEY, info).map(Part::handle),
+                        withPublicKey(ObjectClass.PUBLIC_KEY, info).map(Part::handle))
+                .flatMap(Function.identity())
+                .distinct();
+    }
+
+    VersionLedger versions() {
+        return state.lifecycles().versions();
+    }
+
+    /** The version that an object belongs to. One that a copy has separated from its series keeps its number. */
+    VersionRecord versionOf(ObjectHandle object) {
+        ObjectHandle main = mainOf(object);
+        return versions()
+                .of(main)
+                .orElseGet(() -> VersionRecord.first(
+                        main,
+                        part(main)
+                                .flatMap(it -> it.attributes().number(AttributeType.VENDOR_KEY_VERSION))
+                                .orElse(1L)
+                                .intValue()));
+    }
+
+    /** All versions of the key that an object belongs to, oldest first. */
+    List<VersionRecord> seriesOf(ObjectHandle object) {
+        return versions().seriesOf(versionOf(object));
+    }
+
+    Optional<VersionRecord> inStage(ObjectHandle object, Key.Stage stage) {
+        return seriesOf(object).stream().filter(it -> it.stage() == stage).findFirst();
+    }
+
+    /** Empty unless all parts are readable. */
+    Optional<Rotation.Member> member(VersionRecord version) {
+        List<ObjectHandle> handles = partsOf(version.key());
+        List<Part> parts = handles.stream().flatMap(it -> part(it).stream()).toList();
+        return parts.size() == handles.size() ? Optional.of(new Rotation.Member(version, parts)) : Optional.empty();
+    }
+
+    /** The attributes with the state and the limits that the token keeps beside them. */
+    Attributes effective(Part part) {
+        return state.lifecycles()
+                .states()
+                .overlayWithOriginals(
+                        part.handle(), state.lifecycles().limits().shown(part.handle(), part.attributes()));
+    }
+
+    /** Ignores the dates of a key that is not readable. */
+    KeyState stateOf(ObjectHandle key, long nowMillis) {
+        return KeyValidity.of(effective(part(key).orElseGet(() -> new Part(key, Attributes.NONE))))
+                .stateAt(nowMillis);
+    }
+
+    /**
+     * Whether a search finds the object. Together with an ID, the name of a key finds each of its versions, so a program
+     * that has stored both still finds its key after a rotation.
+     */
+    public boolean matches(ObjectHandle object, Attributes attributes, Attributes wanted) {
+        return attributes.matches(wanted)
+                || (VersionLabels.namesVersion(wanted)
+                        && VersionLabels.matchesByName(
+                                attributes, versionOf(object).number(), wanted));
+    }
+
+    /** Whether the object belongs to a staged or previous version. */
+    public boolean isOfOtherVersion(ObjectHandle object) {
+        return !versions().versions().isEmpty()
+                && versions()
+                        .of(mainOf(object))
+                        .filter(it -> it.stage() != Key.Stage.CURRENT)
+                        .isPresent();
+    }
+
+    /**
+     * The cluster time from which searches no longer find a certificate, because its version is not current and is
+     * deactivated or compromised. Programs that choose among all certificates would pick a key that cannot sign.
+     *
+     * @return {@link Long#MAX_VALUE} for every other object
+     */
+    public long hiddenFromMillis(ObjectHandle object) {
+        return recordOf(object)
+                .filter(it -> it.isCertificate() && isOfOtherVersion(object))
+                .map(it -> state.lifecycles().states().of(it.main()).validity())
+                .map(it -> it.recorded().mayBecome(KeyState.DEACTIVATED) ? it.endMillis() : Long.MIN_VALUE)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** The next objects of the token, with the handles that they will get. */
+    List<StoredObject> numbered(List<NewObject> objects) {
+        return IntStream.range(0, objects.size())
+                .mapToObj(i -> objects.get(i).withHandle(ObjectHandle.ofToken(state.objectCounter() + 1 + i)))
+                .toList();
+    }
+
+    /** The readable ones among objects that are not stored yet. */
+    List<Part> read(List<StoredObject> objects) {
+        return objects.stream()
+                .flatMap(object -> reader.read(object).map(it -> new Part(object.handle(), it)).stream())
+                .toList();
+    }
+}

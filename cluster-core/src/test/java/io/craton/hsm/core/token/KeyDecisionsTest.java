@@ -1,0 +1,413 @@
+package io.craton.hsm.core.token;
+
+import static io.craton.hsm.core.token.TokenBuilder.APP;
+import static io.craton.hsm.core.token.TokenBuilder.SLOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.codec.TokenEventCodec;
+import io.craton.hsm.core.codec.TokenStateCodec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.PartLedger;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which objects form a key, and what the changes of a key do to them. */
+final class KeyDecisionsTest {
+    private static final SessionHandle SESSION = SessionHandle.of(SLOT, 1);
+    private static final long DAY = TimeUnit.DAYS.toMillis(1);
+    private static final String ALL = "keys=all allow=use,create,destroy,lifecycle";
+
+    private final TokenBuilder token = TokenBuilder.ready().withSession(true).loggedIn(Role.USER);
+    private KeyUser user = new KeyUser("anne", true);
+    private List<String> grants = List.of("slot=all " + ALL);
+    private KeyClock clock = new KeyClock(DAY, true, 0);
+    private boolean needsFreeName;
+    private long uids;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"012", "021", "102", "120", "201", "210"})
+    void makesOneKeyOfPartsThatArriveInAnyOrder(String order) {
+        List<Attributes> parts = List.of(privateKey("www"), publicKey("other", "www"), certificate("www"));
+
+        List<ObjectHandle> made =
+                order.chars().mapToObj(digit -> create(parts.get(digit - '0'))).toList();
+
+        for (ObjectHandle part : made) {
+            assertThat(key(part).handles())
+                    .containsExactly(
+                            made.get(order.indexOf('0')), made.get(order.indexOf('1')), made.get(order.indexOf('2')));
+        }
+        assertThat(list()).singleElement().extracting(Key::name).isEqualTo("www");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"label=dns-* allow=use,create,destroy", "keys=all allow=create"})
+    void keepsAPlantedPublicKeyApartFromTheKeyItCopies(String grant) {
+        ObjectHandle victim = create(privateKey("www"));
+        actAs("tenant", grant);
+        ObjectHandle planted = create(publicKey("dns-old", "www"));
+        actAs("anne", ALL);
+
+        assertThat(change(planted, new KeyChange.SetState(KeyState.COMPROMISED, "test", 0)))
+                .isEqualTo(objects(planted));
+        assertThat(change(planted, new KeyChange.Destroy(true))).isEqualTo(objects(planted));
+        assertThat(key(victim).state()).isEqualTo(KeyState.ACTIVE);
+    }
+
+    @Test
+    void doesNotGiveAPrivateKeyToAPublicKeyThatWasPlantedBeforeIt() {
+        actAs("tenant", "label=dns-* allow=use,create");
+        ObjectHandle planted = create(publicKey("dns-old", "www"));
+        actAs("anne", ALL);
+
+        ObjectHandle key = create(privateKey("www"));
+
+        assertThat(key(key).handles()).containsExactly(key);
+        assertThat(key(planted).handles()).containsExactly(planted);
+    }
+
+    @Test
+    void letsAnApplicationAddACertificateToAKeyThatItManages() {
+        ObjectHandle key = create(privateKey("www"));
+        actAs("web", "label=www allow=use,create");
+
+        ObjectHandle certificate = create(certificate("www"));
+
+        assertThat(key(key).handles()).containsExactly(key, certificate);
+    }
+
+    @Test
+    void stopsASecondImportOfAPrivateKeyButDoesNotDestroyIt() {
+        ObjectHandle first = create(privateKey("www"));
+        ObjectHandle second =
+                create(part(ObjectClass.PRIVATE_KEY, "again", "www").build());
+
+        assertThat(change(first, new KeyChange.SetState(KeyState.COMPROMISED, "test", 0)))
+                .isEqualTo(objects(first, second));
+        assertThat(change(first, new KeyChange.Destroy(true))).isEqualTo(objects(first));
+    }
+
+    @Test
+    void coversNoKeyOnWhichAnApplicationLacksTheRight() {
+        ObjectHandle foreign = create(privateKey("www"));
+        ObjectHandle own = create(part(ObjectClass.PRIVATE_KEY, "own", "www").build());
+        ObjectHandle used = create(privateKey("used"));
+        KeyChange stop = new KeyChange.SetState(KeyState.DEACTIVATED, "test", 0);
+        actAs("tenant", "label=own allow=lifecycle", "label=used allow=use");
+
+        assertThat(change(own, stop)).isEqualTo(objects(own));
+        assertThat(change(used, stop)).isEqualTo(refused(KeyRefusal.NOT_GRANTED));
+        assertThat(change(own, new KeyChange.ScheduleDeletion(DAY))).isEqualTo(refused(KeyRefusal.NOT_GRANTED));
+        assertThat(change(foreign, stop)).isEqualTo(refused(KeyRefusal.NO_SUCH_KEY));
+        assertThat(list()).extracting(Key::name).containsExactly("own", "used");
+    }
+
+    @Test
+    void refusesATakenNameOrIdOnlyIfAskedTo() {
+        create(certificate("www"));
+        needsFreeName = true;
+        create(privateKey("www"));
+
+        assertThat(creation(part(ObjectClass.PRIVATE_KEY, "www", "new")
+                        .put(AttributeType.ID, text("free"))
+                        .build()))
+                .isEqualTo(refused(KeyRefusal.NAME_TAKEN));
+        assertThat(creation(part(ObjectClass.PUBLIC_KEY, "free", "new")
+                        .put(AttributeType.ID, text("id of www"))
+                        .build()))
+                .isEqualTo(refused(KeyRefusal.ID_TAKEN));
+        assertThat(ask(new KeyQuestion.Find(new KeySelector.Named("www")))).isInstanceOf(KeyQuestion.Found.class);
+
+        needsFreeName = false;
+        create(part(ObjectClass.PRIVATE_KEY, "www", "new").build());
+        assertThat(ask(new KeyQuestion.Find(new KeySelector.Named("www"))))
+                .isEqualTo(new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS));
+    }
+
+    @Test
+    void replacesTheCertificatesOfAKeyInOneChange() {
+        ObjectHandle key = create(privateKey("www"));
+        ObjectHandle former = create(certificate("www"));
+
+        assertThat(done(new KeyCommand.ReplaceCertificates(inSession(), key, sealed(certificate("other")))))
+                .isEqualTo(refused(KeyRefusal.WRONG_CERTIFICATE));
+        List<ObjectHandle> added = ((Result.Objects) done(new KeyCommand.ReplaceCertificates(
+                        inSession(), key, sealed(certificate("ca"), certificate("www")))))
+                .handles();
+
+        assertThat(key(key).handles()).containsExactly(key, added.getLast());
+        assertThat(token.state().objects().keySet()).contains(added.getFirst()).doesNotContain(former);
+    }
+
+    @Test
+    void addsAVersionToASecretOnlyIfTheCurrentOneIsTheExpectedOne() {
+        ObjectHandle first = create(secret("db"));
+
+        addVersion(first, 1, secret("ignored"));
+
+        assertThat(addVersion(first, 1, secret("db"))).isEqualTo(refused(KeyRefusal.NOT_CURRENT));
+        assertThat(addVersion(first, 2, privateKey("db"))).isEqualTo(refused(KeyRefusal.OTHER_KIND));
+        assertThat(key(first).versions()).extracting(Key.Version::label).containsExactly("db.v1", "db");
+        assertThat(key(first).main().attributes().has(AttributeType.VALUE)).isFalse();
+    }
+
+    @Test
+    void stagesASuppliedVersionThatLacksTheCertificate() {
+        ObjectHandle first = create(privateKey("www"));
+        create(certificate("www"));
+
+        assertThat(addVersion(first, 1, privateKey("www"))).isEqualTo(refused(KeyRefusal.ID_TAKEN));
+        addVersion(first, 1, privateKey("next"));
+
+        assertThat(key(first).versions()).extracting(Key.Version::label).containsExactly("www", "www.v2");
+    }
+
+    @Test
+    void answersARetryWithItsFirstResultEvenAfterALaterChange() {
+        ObjectHandle key = create(privateKey("www"));
+        KeyCommand schedule = new KeyCommand.Apply(inSession(), key, new KeyChange.ScheduleDeletion(DAY));
+        KeyCommand destroy = new KeyCommand.Apply(inSession(), key, new KeyChange.Destroy(true));
+        done(schedule);
+        change(key, new KeyChange.CancelDeletion());
+
+        assertThat(decide(new TokenCommand.ChangeKey(schedule, clock))).isInstanceOf(Decision.Repeated.class);
+        done(destroy);
+        assertThat(decide(new TokenCommand.ChangeKey(destroy, clock)))
+                .isEqualTo(new Decision.Repeated<>(objects(key), false));
+    }
+
+    @Test
+    void destroysAllVersionsWhenTheDeletionIsDueAndWasNotCancelled() {
+        ObjectHandle first = create(secret("db"));
+        ObjectHandle kept = create(secret("kept"));
+        change(first, new KeyChange.ScheduleDeletion(DAY));
+        change(kept, new KeyChange.ScheduleDeletion(DAY));
+        addVersion(first, 1, secret("db"));
+        change(kept, new KeyChange.CancelDeletion());
+        assertThat(destroyIfDue(first)).isEqualTo(refused(KeyRefusal.NOT_DUE));
+
+        clock = new KeyClock(2 * DAY, false, 0);
+        assertThat(destroyIfDue(first)).isEqualTo(refused(KeyRefusal.NOT_DUE));
+        clock = new KeyClock(2 * DAY, true, 0);
+        assertThat(destroyIfDue(kept)).isEqualTo(refused(KeyRefusal.NOT_DUE));
+        destroyIfDue(first);
+
+        assertThat(token.state().objects().keySet()).containsExactly(kept);
+        assertThat(token.state().lifecycles().versions().deletions()).isEmpty();
+    }
+
+    @Test
+    void holdsADeletionAfterARestoreUntilItIsScheduledAgain() {
+        ObjectHandle key = create(secret("db"));
+        change(key, new KeyChange.ScheduleDeletion(0));
+        clock = new KeyClock(DAY, true, 1);
+
+        assertThat(destroyIfDue(key)).isEqualTo(refused(KeyRefusal.DELETION_HELD));
+        change(key, new KeyChange.ScheduleDeletion(0));
+        assertThat(destroyIfDue(key)).isEqualTo(objects(key));
+    }
+
+    @Test
+    void refusesToDestroyAKeyWithAPartThatIsNotDestroyable() {
+        ObjectHandle key = create(privateKey("www"));
+        create(certificate("www").toBuilder()
+                .put(AttributeType.DESTROYABLE, false)
+                .build());
+
+        assertThat(change(key, new KeyChange.Destroy(false))).isEqualTo(refused(KeyRefusal.NOT_DESTROYABLE));
+        assertThat(change(key, new KeyChange.ScheduleDeletion(DAY))).isEqualTo(refused(KeyRefusal.NOT_DESTROYABLE));
+    }
+
+    @Test
+    void leavesTheCertificateToThePublicKeyOfADestroyedPrivateKey() {
+        ObjectHandle key = create(privateKey("www"));
+        ObjectHandle certificate = create(certificate("www"));
+        ObjectHandle publicKey = create(publicKey("www", "www"));
+
+        token.done(new TokenCommand.DestroyObject(token.next(APP), SESSION, key));
+
+        assertThat(key(certificate).handles()).containsExactly(publicKey, certificate);
+    }
+
+    @Test
+    void recordsNoMorePartsThanAVersionCanHave() {
+        ObjectHandle key = create(privateKey("www"));
+        IntStream.range(1, Key.MAX_PARTS).forEach(_ -> create(certificate("www")));
+
+        ObjectHandle further = create(certificate("www"));
+
+        assertThat(key(key).handles()).hasSize(Key.MAX_PARTS).doesNotContain(further);
+    }
+
+    @Test
+    void keepsPartsAndDeletionsInSnapshotsAndTokenBackups() {
+        ObjectHandle certificate = create(certificate("www"));
+        ObjectHandle key = create(privateKey("www"));
+        change(key, new KeyChange.ScheduleDeletion(DAY));
+        TokenState state = token.state();
+        UnaryOperator<ObjectHandle> moved = handle -> new ObjectHandle(handle.value() + 100);
+
+        KeyLifecycles restored = TokenPart.of(state, _ -> true)
+                .getFirst()
+                .renumbered(moved)
+                .addedTo(TokenState.blank(SLOT))
+                .lifecycles();
+
+        assertThat(TokenStateCodec.decode(TokenStateCodec.encode(state))).isEqualTo(state);
+        assertThat(restored.parts().companionsOf(moved.apply(key)))
+                .containsExactly(new PartRecord(moved.apply(certificate), moved.apply(key), true));
+        assertThat(restored.versions().deletionOf(moved.apply(key)).map(ScheduledDeletion::isHeld))
+                .contains(true);
+        assertThat(TokenPart.of(state, object -> object.material().isEmpty())
+                        .getFirst()
+                        .lifecycles()
+                        .parts())
+                .isEqualTo(PartLedger.EMPTY);
+    }
+
+    private void actAs(String name, String... allowed) {
+        user = new KeyUser(name, name.equals("anne"));
+        grants = Stream.of(allowed).map(grant -> "slot=all " + grant).toList();
+    }
+
+    private Requester inSession() {
+        return new Requester(user, grants, Optional.of(new Requester.InSession(SESSION, token.next(APP))));
+    }
+
+    private Decision<TokenEvent> decide(TokenCommand command) {
+        return TokenMachine.decide(token.state(), command, new PlainObjects(token.state()));
+    }
+
+    /** Every event must survive the journal. */
+    private Result done(TokenCommand command) {
+        Decision.Accepted<TokenEvent> accepted = (Decision.Accepted<TokenEvent>) decide(command);
+        accepted.events().forEach(event -> token.evolve(TokenEventCodec.decode(TokenEventCodec.encode(event))));
+        return accepted.result();
+    }
+
+    private Result done(KeyCommand command) {
+        return done(new TokenCommand.ChangeKey(command, clock));
+    }
+
+    private Result change(ObjectHandle key, KeyChange change) {
+        return done(new KeyCommand.Apply(inSession(), key, change));
+    }
+
+    private Result destroyIfDue(ObjectHandle key) {
+        return done(
+                new KeyCommand.Apply(new Requester(user, grants, Optional.empty()), key, new KeyChange.DestroyIfDue()));
+    }
+
+    private Result addVersion(ObjectHandle key, int ifVersion, Attributes main) {
+        VersionTerms terms = new VersionTerms(ifVersion, DAY, Staging.IF_NEEDED);
+        return done(new KeyCommand.AddVersion(inSession(), key, Optional.of(terms), Optional.empty(), sealed(main)));
+    }
+
+    private Result creation(Attributes object) {
+        return done(new TokenCommand.CreateObjects(
+                token.next(APP), SESSION, sealed(object), new UserAndTime(user, DAY), grants, needsFreeName));
+    }
+
+    private ObjectHandle create(Attributes object) {
+        return ((Result.Objects) creation(object)).handles().getFirst();
+    }
+
+    private List<NewObject> sealed(Attributes... objects) {
+        return Stream.of(objects).map(object -> PlainObjects.of(++uids, object)).toList();
+    }
+
+    private KeyQuestion.Answer ask(KeyQuestion question) {
+        return new KeyViews(new TokenKeys(token.state(), new PlainObjects(token.state())), inSession(), clock)
+                .answer(question);
+    }
+
+    private Key key(ObjectHandle part) {
+        return ((KeyQuestion.Found) ask(new KeyQuestion.Find(new KeySelector.WithHandle(part)))).key();
+    }
+
+    /** Reads one key at a time. */
+    private List<Key> list() {
+        List<Key> keys = new ArrayList<>();
+        KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false);
+        while (!page.isLast()) {
+            page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage("", page.reached(), 1))).page();
+            keys.addAll(page.keys());
+        }
+        return keys;
+    }
+
+    private static Result objects(ObjectHandle... handles) {
+        return new Result.Objects(List.of(handles));
+    }
+
+    private static Result refused(KeyRefusal reason) {
+        return new Result.KeyRefused(reason);
+    }
+
+    /** @param value stands for the public key */
+    private static Attributes.Builder part(ObjectClass objectClass, String label, String value) {
+        return Attributes.builder()
+                .put(objectClass)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.DESTROYABLE, true)
+                .put(AttributeType.PRIVATE, objectClass == ObjectClass.PRIVATE_KEY)
+                .put(AttributeType.LABEL, text(label))
+                .put(AttributeType.ID, text("id of " + label))
+                .put(AttributeType.PUBLIC_KEY_INFO, text(value));
+    }
+
+    private static Attributes privateKey(String name) {
+        return part(ObjectClass.PRIVATE_KEY, name, name).build();
+    }
+
+    private static Attributes publicKey(String label, String value) {
+        return part(ObjectClass.PUBLIC_KEY, label, value).build();
+    }
+
+    private static Attributes certificate(String name) {
+        return part(ObjectClass.CERTIFICATE, name, name).build();
+    }
+
+    private static Attributes secret(String label) {
+        return part(ObjectClass.DATA, label, "")
+                .put(AttributeType.PRIVATE, true)
+                .put(AttributeType.VALUE, text("hunter2"))
+                .remove(AttributeType.ID)
+                .remove(AttributeType.PUBLIC_KEY_INFO)
+                .build();
+    }
+
+    private static Octets text(String text) {
+        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,55 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.codec.AttributesCodec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads objects whose attributes are encoded but not sealed. Private ones still need the token's data key. */
+public record PlainObjects(TokenState state) implements ObjectReader {
+    /** An object with these attributes. A private or secret key gets some material. */
+    public static NewObject of(long uid, Attributes attributes) {
+        return new NewObject(
+                Octets.wrap(ByteBuffer.allocate(16).putLong(uid).array()),
+                attributes.flag(AttributeType.PRIVATE),
+                Octets.wrap(AttributesCodec.encode(attributes)),
+                TokenBuilder.newObject(false)
+                        .material()
+                        .filter(_ -> attributes
+                                .objectClass()
+                                .filter(ObjectClass::holdsKeyMaterial)
+                                .isPresent()));
+    }
+
+    @Override
+    public Optional<Attributes> read(StoredObject object) {
+        return object.isPrivate() && !state.hasDataKey()
+                ? Optional.empty()
+                : Optional.of(AttributesCodec.decode(object.attributes().toByteArray()));
+    }
+
+    @Override
+    public Stream<ObjectHandle> candidates(AttributeType type, Octets value) {
+        return state.objects().keySet().stream();
+    }
+
+    @Override
+    public Stream<ObjectHandle> candidates(ObjectClass objectClass, Octets publicKeyInfo) {
+        return state.objects().keySet().stream();
+    }
+
+    @Override
+    public StoredObject withAttributes(StoredObject object, Attributes attributes) {
+        return new StoredObject(
+                object.handle(),
+                object.uid(),
+                object.isPrivate(),
+                Octets.wrap(AttributesCodec.encode(attributes)),
+                object.material());
+    }
+}

@@ -1,0 +1,79 @@
+package io.craton.hsm.ops.audit;
+
+import static io.craton.hsm.core.audit.Act.detail;
+
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.Act.Detail;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.LimitChange;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How the audit log names the changes of keys. A restore repeats revocations from these records. */
+final class KeyActs {
+    private KeyActs() {}
+
+    static Act of(KeyRequest.Changing request) {
+        Act act = switch (request) {
+            case KeyRequest.Change it -> of(it.change());
+            case KeyRequest.Rotate it ->
+                Act.of("RotateKey", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()));
+            case KeyRequest.RotateIfDue _ -> Act.of("RotateKey");
+            case KeyRequest.AddVersion it ->
+                Act.of("AddKeyVersion", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()));
+            case KeyRequest.ReplaceCertificates _ -> Act.of("ReplaceCertificates");
+        };
+        return act.with(List.of(detail("slot", request.scope().slot().value()), detail("key", request.key())));
+    }
+
+    private static Act of(KeyChange change) {
+        return switch (change) {
+            case KeyChange.SetState it ->
+                Act.of("SetKeyState", detail("state", it.to().word()), detail("reason", it.reason()));
+            case KeyChange.RepeatState it ->
+                Act.of("RepeatKeyState", detail("state", it.change().to().word()));
+            case KeyChange.SetLimits it -> limits(it.change());
+            case KeyChange.CompleteRotation it ->
+                Act.of("CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
+            case KeyChange.SetSchedule it ->
+                Act.of(
+                        "SetRotationSchedule",
+                        detail("every_millis", it.everyMillis()),
+                        detail("overlap_millis", it.overlapMillis()));
+            case KeyChange.RemoveSchedule _ -> Act.of("RemoveRotationSchedule");
+            case KeyChange.ScheduleDeletion it ->
+                Act.of("ScheduleKeyDeletion", detail("delay_millis", it.delayMillis()));
+            case KeyChange.CancelDeletion _ -> Act.of("CancelKeyDeletion");
+            case KeyChange.Destroy _, KeyChange.DestroyIfDue _ -> Act.of("DestroyKey");
+        };
+    }
+
+    private static Act limits(LimitChange change) {
+        Detail operation = detail("use", change.operation().label());
+        return change instanceof LimitChange.SetLimits
+                ? Act.of(
+                        "SetKeyLimits",
+                        operation,
+                        detail("limits", change.applyTo(KeyLimits.NONE).text()))
+                : Act.of("RemoveKeyLimits", operation);
+    }
+
+    /** What the record of a successful change adds. */
+    static List<Detail> result(KeyRequest.Changing request, KeyChanged changed) {
+        List<Detail> details = new ArrayList<>();
+        if (!changed.objects().isEmpty()) {
+            details.add(detail("objects", new RecordNames.Handles(changed.objects())));
+        }
+        if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ReplaceCertificates)) {
+            changed.key().map(key -> key.versions().getLast()).ifPresent(newest -> {
+                details.add(detail("version", newest.number()));
+                details.add(detail("staged", newest.stage() == Key.Stage.STAGED));
+            });
+        }
+        return details;
+    }
+}

@@ -1,0 +1,352 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.actors.edge.session.SessionService;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.Principal;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectLimits;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.Requester;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.usage.KeyUser;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Executes {@link KeyRequest}s. It generates or imports new objects on this node, and leaves every decision, including
+ * that about grants, to the token's leader. Thread-safe.
+ */
+public final class KeyRequestHandler {
+    /** The longest name, ID or search text. No attribute is longer. */
+    private static final int MAX_TEXT = ObjectLimits.MAX_VALUE_BYTES;
+
+    private final TokenClient tokens;
+    private final SessionRegistry registry;
+    private final SessionService sessions;
+    private final ObjectFactory factory;
+    private final ObjectPlacement placement;
+    private final SuccessorFactory successors;
+
+    public KeyRequestHandler(
+            TokenClient tokens,
+            SessionRegistry registry,
+            SessionService sessions,
+            ObjectFactory factory,
+            ObjectPlacement placement,
+            SuccessorFactory successors) {
+        this.tokens = tokens;
+        this.registry = registry;
+        this.sessions = sessions;
+        this.factory = factory;
+        this.placement = placement;
+        this.successors = successors;
+    }
+
+    /** The result has the type that the request names. */
+    public Outcome<?> execute(Call call, KeyRequest<?> request) {
+        KeyScope scope = request.scope();
+        if (!isAllowed(call.principal(), request)) {
+            return call.access().deny(Denial.LIFECYCLE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+        }
+        Outcome<?> opened = scope.session()
+                .<Outcome<?>>map(session -> registry.session(call, session))
+                .orElseGet(
+                        () -> registry.isKnownSlot(scope.slot()) ? Outcome.OK : Outcome.refused(Fault.SLOT_ID_INVALID));
+        return opened.isDone() ? dispatch(call, scope, request) : opened;
+    }
+
+    /** A session proves the PIN. Without one, operators can look and can stop a key, and nodes follow schedules. */
+    private static boolean isAllowed(Principal principal, KeyRequest<?> request) {
+        boolean hasSession = request.scope().session().isPresent();
+        boolean mayAsk = hasSession || !(principal instanceof Principal.Application);
+        return switch (request) {
+            case KeyRequest.RotateIfDue _ -> principal.equals(Principal.NODE);
+            case KeyRequest.Change it ->
+                switch (it.change()) {
+                    case KeyChange.DestroyIfDue _, KeyChange.RepeatState _ -> principal.equals(Principal.NODE);
+                    case KeyChange.SetState _, KeyChange.SetLimits _ -> mayAsk;
+                    case KeyChange _ -> hasSession;
+                };
+            case KeyRequest<?> _ -> mayAsk;
+        };
+    }
+
+    private Outcome<?> dispatch(Call call, KeyScope scope, KeyRequest<?> request) {
+        return switch (request) {
+            case KeyRequest.Find it -> find(call, scope, it.selector());
+            case KeyRequest.ListPage it ->
+                it.labelPart().length() > MAX_TEXT
+                        ? Outcome.refused(Fault.ARGUMENTS_BAD)
+                        : ask(
+                                        call,
+                                        scope,
+                                        new KeyQuestion.ListPage(it.labelPart(), it.after(), it.limit()),
+                                        KeyQuestion.Listed.class)
+                                .map(KeyQuestion.Listed::page);
+            case KeyRequest.ReadState it -> state(call, scope, it.key());
+            case KeyRequest.ReadLimits it ->
+                state(call, scope, it.part())
+                        .flatMap(_ -> send(
+                                call, scope, to -> new TokenMessage.ReadLimits(it.part(), to), TokenReply.Limits.class))
+                        .map(TokenReply.Limits::status);
+            case KeyRequest.ListDue _ ->
+                ask(call, scope, new KeyQuestion.ListDue(), KeyQuestion.DueListed.class)
+                        .map(KeyQuestion.DueListed::due);
+            case KeyRequest.StatefulSigning it ->
+                send(
+                                call,
+                                scope,
+                                to -> new TokenMessage.StatefulSigning(it.change(), to),
+                                TokenReply.StatefulSigningIs.class)
+                        .map(TokenReply.StatefulSigningIs::isOn);
+            case KeyRequest.Change it -> apply(call, it);
+            case KeyRequest.Rotate it ->
+                rotate(call, it, Optional.of(new VersionTerms(it.ifVersion(), it.overlapMillis(), it.staging())));
+            case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
+            case KeyRequest.AddVersion it -> addVersion(call, it);
+            case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
+        };
+    }
+
+    private Outcome<Key> find(Call call, KeyScope scope, KeySelector selector) {
+        int length = switch (selector) {
+            case KeySelector.Named it -> it.name().length();
+            case KeySelector.WithId it -> it.id().length();
+            case KeySelector.WithHandle _ -> 0;
+        };
+        return length > MAX_TEXT
+                ? call.rules().refuse(KeyRefusal.NO_SUCH_KEY)
+                : ask(call, scope, new KeyQuestion.Find(selector), KeyQuestion.Found.class)
+                        .map(found -> named(call, found.key()));
+    }
+
+    private Outcome<Key> find(Call call, KeyRequest.Changing request) {
+        return find(call, request.scope(), new KeySelector.WithHandle(request.key()));
+    }
+
+    /** Notes the names of a key for the audit log. */
+    private static Key named(Call call, Key key) {
+        for (Key.Version version : List.of(key.selectedVersion(), key.versions().getLast())) {
+            version.parts().stream()
+                    .filter(part -> part.attributes().has(AttributeType.LABEL))
+                    .forEach(part -> call.names().note(part.handle(), ObjectName.of(part.attributes())));
+        }
+        return key;
+    }
+
+    private Outcome<KeyStatus> state(Call call, KeyScope scope, ObjectHandle key) {
+        return ask(call, scope, new KeyQuestion.ReadState(key), KeyQuestion.StateRead.class)
+                .map(KeyQuestion.StateRead::status);
+    }
+
+    private Outcome<KeyChanged> apply(Call call, KeyRequest.Change request) {
+        boolean destroys =
+                request.change() instanceof KeyChange.Destroy || request.change() instanceof KeyChange.DestroyIfDue;
+        if (destroys) {
+            // Only for the names, which the reply can no longer have. The leader decides, also about a retry.
+            var _ = ask(call, request.scope(), new KeyQuestion.Find(new KeySelector.WithHandle(request.key())))
+                    .map(answer -> answer instanceof KeyQuestion.Found it ? named(call, it.key()) : answer);
+        }
+        return change(
+                call,
+                request,
+                new KeyCommand.Apply(requester(call, request.scope()), request.key(), request.change()),
+                destroys ? Denial.DESTROY_NOT_GRANTED : Denial.LIFECYCLE_NOT_GRANTED);
+    }
+
+    private Outcome<KeyChanged> rotate(Call call, KeyRequest.Changing request, Optional<VersionTerms> terms) {
+        KeyScope scope = request.scope();
+        KeyQuestion question = new KeyQuestion.PlanSuccessor(
+                request.key(), terms, placement.ids().next());
+        return find(call, request)
+                .flatMap(_ -> ask(call, scope, question))
+                .flatMap(answer -> answer instanceof KeyQuestion.Planned(Successor plan)
+                        ? successors
+                                .generate(call, scope.slot(), plan)
+                                .flatMap(objects -> change(
+                                        call,
+                                        request,
+                                        new KeyCommand.AddVersion(
+                                                requester(call, scope),
+                                                request.key(),
+                                                terms,
+                                                Optional.of(plan),
+                                                objects),
+                                        Denial.LIFECYCLE_NOT_GRANTED))
+                        : rotatedBefore(call, request, answer));
+    }
+
+    /** An earlier attempt of the same request may be the reason for the refusal. */
+    private Outcome<KeyChanged> rotatedBefore(Call call, KeyRequest.Changing request, KeyQuestion.Answer refusal) {
+        Outcome<Result> earlier = request.scope().session().isEmpty()
+                ? Outcome.done(Result.NOTHING)
+                : sessions.ask(call, request.scope().slot(), new TokenCommand.FindResult(sessions.cause(call)));
+        return earlier.flatMap(result -> result instanceof Result.Objects(List<ObjectHandle> objects)
+                ? find(call, request).map(key -> new KeyChanged(Optional.of(key), objects))
+                : denied(call, refused(call, refusal), Denial.LIFECYCLE_NOT_GRANTED));
+    }
+
+    /** The templates get the labels of the current version first, because the grant to create them depends on these. */
+    private Outcome<KeyChanged> addVersion(Call call, KeyRequest.AddVersion request) {
+        if (request.templates().isEmpty()) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        VersionTerms terms = new VersionTerms(request.ifVersion(), request.overlapMillis(), request.staging());
+        return find(call, request)
+                .map(key -> request.templates().stream()
+                        .map(it -> labelled(it, key.current()))
+                        .toList())
+                .flatMap(templates -> factory.withDrafts(
+                        call,
+                        request.session(),
+                        templates,
+                        drafts -> change(
+                                call,
+                                request,
+                                new KeyCommand.AddVersion(
+                                        requester(call, request.scope()),
+                                        request.key(),
+                                        Optional.of(terms),
+                                        Optional.empty(),
+                                        placement.sealed(
+                                                request.scope().slot(),
+                                                placement.ids().completed(drafts))),
+                                Denial.LIFECYCLE_NOT_GRANTED)));
+    }
+
+    private static Template labelled(Template template, Key.Version current) {
+        Key.Part counterpart =
+                template.attributes().objectClass().flatMap(current::first).orElseGet(current::main);
+        return Template.of(
+                template.attributes().toBuilder()
+                        .put(AttributeType.TOKEN, true)
+                        .put(AttributeType.LABEL, counterpart.label())
+                        .build(),
+                template.keyMaterial());
+    }
+
+    private Outcome<KeyChanged> replaceCertificates(Call call, KeyRequest.ReplaceCertificates request) {
+        return find(call, request)
+                .map(key -> request.certificates().stream()
+                        .map(it -> certificateOf(key.selectedVersion(), it))
+                        .toList())
+                .flatMap(templates -> factory.withDrafts(
+                        call,
+                        request.session(),
+                        templates,
+                        drafts -> change(
+                                call,
+                                request,
+                                new KeyCommand.ReplaceCertificates(
+                                        requester(call, request.scope()),
+                                        request.key(),
+                                        placement.sealed(request.scope().slot(), drafts)),
+                                Denial.CHANGE_NOT_GRANTED)));
+    }
+
+    private static Template certificateOf(Key.Version version, Template template) {
+        Attributes given = template.attributes();
+        Attributes.Builder complete = given.toBuilder().put(AttributeType.TOKEN, true);
+        if (given.bytes(AttributeType.PUBLIC_KEY_INFO)
+                .filter(info -> !info.isEmpty() && info.equals(version.main().bytes(AttributeType.PUBLIC_KEY_INFO)))
+                .isPresent()) {
+            for (AttributeType name : List.of(AttributeType.LABEL, AttributeType.ID)) {
+                Stream.concat(
+                                given.bytes(name).stream(),
+                                Stream.concat(version.certificates().stream(), Stream.of(version.main()))
+                                        .map(part -> part.bytes(name)))
+                        .filter(value -> !value.isEmpty())
+                        .findFirst()
+                        .ifPresent(value -> complete.put(name, value));
+            }
+        }
+        return Template.of(complete.build(), template.keyMaterial());
+    }
+
+    private Requester requester(Call call, KeyScope scope) {
+        return new Requester(
+                KeyUser.of(call.principal().caller()),
+                Requester.grantsOf(call.access().policy(), scope.slot()),
+                scope.session().map(session -> new Requester.InSession(session, sessions.cause(call))));
+    }
+
+    /** @param denial the reason to record if the grants do not allow it */
+    private Outcome<KeyChanged> change(Call call, KeyRequest.Changing request, KeyCommand command, Denial denial) {
+        if (call.remainingNanos() == 0) {
+            // The caller sees a failure, so it must not find the change later.
+            return Outcome.refused(Fault.DEVICE_ERROR);
+        }
+        Outcome<KeyChanged> changed = send(
+                        call, request.scope(), to -> new TokenMessage.ChangeKey(command, to), TokenReply.KeyDone.class)
+                .map(done -> {
+                    done.change().key().ifPresent(key -> named(call, key));
+                    return done.change();
+                });
+        return denied(call, changed, denial);
+    }
+
+    private static Outcome<KeyChanged> denied(Call call, Outcome<KeyChanged> changed, Denial denial) {
+        return call.rules().keyRefusal().equals(Optional.of(KeyRefusal.NOT_GRANTED))
+                ? call.access().deny(denial, Fault.ACTION_PROHIBITED)
+                : changed;
+    }
+
+    private <A extends KeyQuestion.Answer> Outcome<A> ask(
+            Call call, KeyScope scope, KeyQuestion query, Class<A> expected) {
+        return ask(call, scope, query)
+                .flatMap(answer ->
+                        expected.isInstance(answer) ? Outcome.done(expected.cast(answer)) : refused(call, answer));
+    }
+
+    private static <T> Outcome<T> refused(Call call, KeyQuestion.Answer refusal) {
+        return refusal instanceof KeyQuestion.Refused(KeyRefusal reason)
+                ? call.rules().refuse(reason)
+                : Outcome.refused(((KeyQuestion.Failed) refusal).fault());
+    }
+
+    private Outcome<KeyQuestion.Answer> ask(Call call, KeyScope scope, KeyQuestion query) {
+        Requester by = requester(call, scope);
+        return send(call, scope, to -> new TokenMessage.AskAboutKeys(by, query, to), TokenReply.KeysRead.class)
+                .map(TokenReply.KeysRead::answer);
+    }
+
+    private <R extends TokenReply> Outcome<R> send(
+            Call call, KeyScope scope, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
+        TokenReply reply = tokens.ask(scope.slot(), call.deadlineNanos(), message);
+        if (reply instanceof TokenReply.Repeated(TokenReply first)) {
+            call.retry().set();
+            reply = first;
+        }
+        return switch (reply) {
+            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
+            case TokenReply.KeyRefused(KeyRefusal reason) -> call.rules().refuse(reason);
+            case TokenReply other -> Outcome.done(expected.cast(other));
+        };
+    }
+}
