@@ -147,6 +147,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void letsTheKeyRoutesReachTokensOnlyThroughTheKeyService() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + "ops.route.key..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(HsmRequest|KeyRequest|Template|AttributeType)(\\$.*)?")
+                .check(classes);
+    }
+
+    @Test
     void assignsEveryClassToAModule() {
         String[] known =
                 modules().stream().flatMap(module -> module.packages().stream()).toArray(String[]::new);

@@ -1,4 +1,4 @@
-/** The cluster's attestation key, and the statements that it signs. */
+/** Keeps the attestation key in the replicated state of the cluster. */
 @NullMarked
 package io.craton.hsm.ops.attest;
 

@@ -6,6 +6,7 @@ import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
+import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.ApiCall;
@@ -138,7 +139,7 @@ final class Dispatcher {
             Route<Q, R> route, ApiRequest request, String id, Operator operator) {
         if (request.idempotencyKey().isEmpty()
                 || !route.method().changes()
-                || Route.NotCached.class.isAssignableFrom(route.response())) {
+                || NotCached.class.isAssignableFrom(route.response())) {
             return logged(route, id, operator, handle(route, request, id, Optional.of(operator)));
         }
         IdempotencyKey key = request.idempotencyKey().get();

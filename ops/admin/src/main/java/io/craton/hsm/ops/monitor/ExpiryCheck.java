@@ -1,13 +1,13 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.auth.certificate.UsedCertificates.Used;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.RevocationList;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.alerts.AlertKind;
-import io.craton.hsm.ops.attest.AttestationService;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.operators.ClientCertificateService.State;
@@ -126,7 +126,7 @@ final class ExpiryCheck {
     void refresh(AttestationService service) {
         try {
             attestationChain(service.followChain(TIMEOUT));
-        } catch (UnavailableException e) {
+        } catch (Refusal e) {
             LOG.debug("cannot read the chain of the attestation key: {}", e.getMessage());
         }
     }

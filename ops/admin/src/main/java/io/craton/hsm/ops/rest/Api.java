@@ -34,17 +34,9 @@ import io.craton.hsm.ops.route.cluster.NodeResource;
 import io.craton.hsm.ops.route.cluster.SelfTestResource;
 import io.craton.hsm.ops.route.cluster.TrafficResource;
 import io.craton.hsm.ops.route.cluster.UnsealResource;
+import io.craton.hsm.ops.route.key.CeremonyResource;
 import io.craton.hsm.ops.route.key.InventoryResource;
-import io.craton.hsm.ops.route.key.KeyCertificateResource;
-import io.craton.hsm.ops.route.key.KeyDetailResource;
-import io.craton.hsm.ops.route.key.KeyExportResource;
-import io.craton.hsm.ops.route.key.KeyImportResource;
-import io.craton.hsm.ops.route.key.KeyLimitResource;
-import io.craton.hsm.ops.route.key.KeyResource;
-import io.craton.hsm.ops.route.key.KeyStateResource;
-import io.craton.hsm.ops.route.key.MigrationResource;
-import io.craton.hsm.ops.route.key.ObjectResource;
-import io.craton.hsm.ops.route.key.RotationResource;
+import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.key.UsageResource;
 import io.craton.hsm.ops.route.operator.ApprovalGate;
 import io.craton.hsm.ops.route.operator.ApprovalResource;
@@ -61,15 +53,8 @@ import io.craton.hsm.ops.route.operator.SignInPolicyResource;
 import io.craton.hsm.ops.route.operator.SignInResource;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
-import io.craton.hsm.ops.route.token.StatefulSigningResource;
 import io.craton.hsm.ops.route.token.TokenResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
-import io.craton.hsm.ops.route.transfer.AttestationKeyResource;
-import io.craton.hsm.ops.route.transfer.CeremonyResource;
-import io.craton.hsm.ops.route.transfer.StatementResource;
-import io.craton.hsm.ops.route.transfer.TransferExportResource;
-import io.craton.hsm.ops.route.transfer.TransferImportResource;
-import io.craton.hsm.ops.route.transfer.TransportKeyResource;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,27 +137,11 @@ public final class Api {
                         new RegistryResource(node).routes(),
                         new ApplicationResource(node).routes(),
                         new TokenSessionResource(node, sessions).routes(),
-                        new ObjectResource(node, sessions).routes(),
-                        new KeyResource(node, sessions).routes(),
-                        new KeyLimitResource(node, sessions).routes(),
-                        new StatefulSigningResource(node).routes(),
-                        new KeyDetailResource(
-                                        node,
-                                        sessions,
-                                        configuration.crypto().mechanisms().approvedOnly())
-                                .routes(),
-                        new KeyImportResource(node, sessions).routes(),
-                        new KeyStateResource(node).routes(),
-                        new RotationResource(node, sessions).routes(),
+                        KeyRoutes.all(
+                                node,
+                                sessions,
+                                configuration.crypto().mechanisms().approvedOnly()),
                         new InventoryResource(node, cluster).routes(),
-                        new KeyExportResource(node, sessions).routes(),
-                        new MigrationResource(node, sessions).routes(),
-                        new KeyCertificateResource(node, sessions).routes(),
-                        new AttestationKeyResource(node).routes(),
-                        new StatementResource(node, sessions).routes(),
-                        new TransportKeyResource(node, sessions).routes(),
-                        new TransferExportResource(node, sessions).routes(),
-                        new TransferImportResource(node, sessions).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)
                 .<Route<?, ?>>map(route -> approvals.before(UnknownOutcome.reportedBy(route)))

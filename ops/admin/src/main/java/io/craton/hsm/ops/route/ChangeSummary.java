@@ -11,9 +11,14 @@ import java.util.HexFormat;
  *
  * @param words an imperative sentence without a full stop, with names and consequences; no secrets
  * @param basis a digest of further facts that the approval depends on; empty if there are none
+ * @param mayBeReworded whether the basis alone says what the change does
  */
-public record ChangeSummary(String words, String basis) {
+public record ChangeSummary(String words, String basis, boolean mayBeReworded) {
     private static final int BASIS_BYTES = 16;
+
+    public ChangeSummary(String words, String basis) {
+        this(words, basis, false);
+    }
 
     public static ChangeSummary of(String words) {
         return new ChangeSummary(words, "");
@@ -22,7 +27,12 @@ public record ChangeSummary(String words, String basis) {
     /** Ties the approval to {@code facts}, whose {@code toString} must be the same on every node. */
     public ChangeSummary basedOn(Object facts) {
         byte[] digest = Sha256.newDigest().digest((basis + facts).getBytes(StandardCharsets.UTF_8));
-        return new ChangeSummary(words, HexFormat.of().formatHex(digest, 0, BASIS_BYTES));
+        return new ChangeSummary(words, HexFormat.of().formatHex(digest, 0, BASIS_BYTES), mayBeReworded);
+    }
+
+    /** For words with a name that may be unreadable when the change is executed. */
+    public ChangeSummary decidedByBasis() {
+        return new ChangeSummary(words, basis, true);
     }
 
     /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.route;
 
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -46,8 +46,10 @@ public final class Cursor {
     }
 
     public static <R> RouteResult<R> refused() {
-        return RouteResult.refused(
-                ProblemKind.MALFORMED_REQUEST,
-                "The cursor is invalid, or the limit is not between 1 and " + MAX_LIMIT + ".");
+        return new RouteResult.Refused<>(Problem.of(invalid()));
+    }
+
+    public static Refusal invalid() {
+        return Refusal.malformed("The cursor is invalid, or the limit is not between 1 and " + MAX_LIMIT + ".");
     }
 }

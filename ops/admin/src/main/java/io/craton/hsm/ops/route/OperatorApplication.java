@@ -5,11 +5,15 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.keys.KeyCaller;
+import io.craton.hsm.keys.KeyService;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,5 +55,27 @@ public final class OperatorApplication {
             }
         });
         node.hsm().ifPresent(hsm -> hsm.applicationEnded(application));
+    }
+
+    /** The key service for one call without a token session. It reads keys, and changes their states and limits. */
+    public static KeyService keys(NodeAccess node, ApiCall<?> api, SlotId slot) {
+        return keys(node, new KeyCaller() {
+            @Override
+            public KeyScope scope() {
+                return KeyScope.of(slot);
+            }
+
+            @Override
+            public <T> T call(Function<Call, T> request) {
+                return request.apply(Call.withoutSession(api.principal(), api.deadlineNanos()));
+            }
+        });
+    }
+
+    static KeyService keys(NodeAccess node, KeyCaller caller) {
+        return new KeyService(
+                node.hsm().orElseThrow(ServingNode::starting),
+                node.admin().orElseThrow(ServingNode::starting).time(),
+                caller);
     }
 }

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.route;
 
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Periods as operators write them: a number and a unit, such as {@code 90d}. */
 public final class Periods {
@@ -14,21 +14,17 @@ public final class Periods {
 
     private Periods() {}
 
-    /** @param absent the result if there is no text */
-    public static RouteResult<Long> millis(String what, @Nullable String text, long absent, long min, long max) {
-        if (text == null) {
-            return RouteResult.of(absent);
-        }
+    /** @throws Refusal if the text is malformed or out of range */
+    public static Duration parse(String what, String text, Duration min, Duration max) {
         long millis = text.matches("\\d{1,9}[dhms]")
                 ? UNITS.get(LETTERS.indexOf(text.charAt(text.length() - 1)))
                         .toMillis(Long.parseLong(text.substring(0, text.length() - 1)))
                 : text.equals("0") ? 0 : -1;
-        return millis >= min && millis <= max
-                ? RouteResult.of(millis)
-                : RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST,
-                        "The " + what + " must be a number with the unit d, h, m or s, from " + text(min) + " to "
-                                + text(max) + ".");
+        if (millis < min.toMillis() || millis > max.toMillis()) {
+            throw Refusal.malformed("The " + what + " must be a number with the unit d, h, m or s, from "
+                    + text(min.toMillis()) + " to " + text(max.toMillis()) + ".");
+        }
+        return Duration.ofMillis(millis);
     }
 
     /** In the largest unit that divides it. */

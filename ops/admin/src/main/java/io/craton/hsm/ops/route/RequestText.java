@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Unrecorded;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.net.URLEncoder;
@@ -96,10 +98,15 @@ public record RequestText(String shown, List<Pin> secrets) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (RecordComponent component : request.getClass().getRecordComponents()) {
             Object value = value(component, request);
-            if (value != null && !component.isAnnotationPresent(Route.Unrecorded.class)) {
+            if (value != null
+                    && !(component.isAnnotationPresent(Route.Unrecorded.class)
+                            || component.isAnnotationPresent(Unrecorded.class))) {
                 fields.put(
                         component.getName(),
-                        component.isAnnotationPresent(Route.Digested.class) ? CHECKSUM + digest(value) : value);
+                        (component.isAnnotationPresent(Route.Digested.class)
+                                        || component.isAnnotationPresent(Digested.class))
+                                ? CHECKSUM + digest(value)
+                                : value);
             }
         }
         return fields;

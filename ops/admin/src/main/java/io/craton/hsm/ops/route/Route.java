@@ -79,7 +79,7 @@ public record Route<Q extends Record, R>(
     /**
      * Marks a request whose fields are written to the audit log. It must not contain secrets.
      */
-    public interface OnRecord {}
+    public interface OnRecord extends io.craton.hsm.ops.api.OnRecord {}
 
     /** Marks a long text field, such as PEM certificates. Approvers and the audit log see only its SHA-256 digest. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -92,10 +92,10 @@ public record Route<Q extends Record, R>(
     public @interface Unrecorded {}
 
     /** Marks a response whose fields are written to the audit log. Secret fields must be {@link Unrecorded}. */
-    public interface ResultOnRecord {}
+    public interface ResultOnRecord extends io.craton.hsm.ops.api.ResultOnRecord {}
 
     /** Marks a response that is secret or large. It is never kept for an idempotency key. */
-    public interface NotCached {}
+    public interface NotCached extends io.craton.hsm.ops.api.NotCached {}
 
     /** An empty response. */
     public record Done() {

@@ -8,6 +8,7 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -90,9 +91,7 @@ public final class RouteAudit {
 
     private static Act act(Route<?, ?> route, ApiCall<? extends Record> call) {
         Act act = Act.of(route.operation().id()).with(details(call.parameters()));
-        return call.request() instanceof Route.OnRecord || call.request() instanceof OnRecord
-                ? act.with(details(withoutSecrets(call.request())))
-                : act;
+        return call.request() instanceof OnRecord ? act.with(details(withoutSecrets(call.request()))) : act;
     }
 
     private static Map<String, Object> withoutSecrets(Record request) {
@@ -130,7 +129,7 @@ public final class RouteAudit {
         if (answer instanceof RouteResult.Approved<?> approved) {
             return outcome(approved.answer());
         }
-        return answer instanceof RouteResult.Value<?>(Record value) && value instanceof Route.ResultOnRecord
+        return answer instanceof RouteResult.Value<?>(Record value) && value instanceof ResultOnRecord
                 ? details(RequestText.fields(value))
                 : List.of();
     }

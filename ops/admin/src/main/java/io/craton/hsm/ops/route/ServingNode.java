@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import java.util.function.Function;
@@ -23,7 +24,11 @@ public final class ServingNode {
     }
 
     public static <R> RouteResult<R> unavailable() {
-        return RouteResult.refused(
+        return new RouteResult.Refused<>(Problem.of(starting()));
+    }
+
+    public static Refusal starting() {
+        return new Refusal(
                 ProblemKind.UNAVAILABLE,
                 "This node is starting or joining the cluster. Try again when it serves, or use another node.");
     }

@@ -1,11 +1,20 @@
 package io.craton.hsm.ops.route;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.keys.KeyCaller;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.exchange.Migration;
+import io.craton.hsm.ops.api.Pin;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -78,5 +87,44 @@ public final class TokenSession {
     /** Closes the session and logs out. */
     public synchronized void leave(NodeAccess node, long deadlineNanos) {
         caller.leave(node, handle.slot(), deadlineNanos);
+    }
+
+    /** The key service for one call in this session. */
+    public KeyService keys(NodeAccess node, ApiCall<?> api) {
+        return OperatorApplication.keys(node, new KeyCaller() {
+            @Override
+            public KeyScope scope() {
+                return KeyScope.of(handle);
+            }
+
+            @Override
+            public <T> T call(Function<Call, T> request) {
+                return use(api.principal(), api.deadlineNanos(), request);
+            }
+        });
+    }
+
+    /** Runs {@code work} in a session of its own, in which the security officer is logged in. Consumes the PIN. */
+    public static <R> R asSecurityOfficer(
+            NodeAccess node, ApiCall<?> api, SlotId slot, Pin pin, Function<KeyService, R> work) {
+        HsmService hsm = node.hsm().orElseThrow(ServingNode::starting);
+        OperatorApplication caller = new OperatorApplication(hsm, api.caller().id());
+        SessionHandle handle = Refusal.valueOf(
+                hsm.ask(caller.next(api.principal(), api.deadlineNanos()), new HsmRequest.OpenSession(slot, true)));
+        try {
+            Refusal.valueOf(hsm.ask(
+                    caller.next(api.principal(), api.deadlineNanos()),
+                    new HsmRequest.Login(handle, Role.SECURITY_OFFICER, pin.into(hsm.secrets()))));
+            return work.apply(new TokenSession(
+                            "",
+                            api.caller().id(),
+                            caller,
+                            handle,
+                            Optional.of(Role.SECURITY_OFFICER),
+                            System.nanoTime())
+                    .keys(node, api));
+        } finally {
+            caller.leave(node, slot, api.deadlineNanos());
+        }
     }
 }

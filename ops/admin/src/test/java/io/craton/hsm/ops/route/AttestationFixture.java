@@ -15,7 +15,8 @@ import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.formats.statement.AttestationKeys;
-import io.craton.hsm.ops.attest.AttestationService;
+import io.craton.hsm.keys.attest.AttestationService;
+import io.craton.hsm.ops.attest.AgreedAttestation;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -35,10 +36,10 @@ public final class AttestationFixture implements AutoCloseable {
     private final CryptoModule crypto = CryptoModule.open(new CryptoSettings(Optional.empty()));
 
     public AttestationFixture(Path directory) throws UnavailableException {
-        cluster = new AgreedCluster(directory, List.of(AttestationService.KIND, AuditTreeUpdater.KIND));
+        cluster = new AgreedCluster(directory, List.of(AgreedAttestation.KIND, AuditTreeUpdater.KIND));
         AgreedStates states = cluster.node("n1").states();
         service = new AttestationService(
-                states,
+                new AgreedAttestation(states),
                 crypto,
                 clusterKey,
                 new AttestationService.Issuer(
@@ -63,7 +64,7 @@ public final class AttestationFixture implements AutoCloseable {
         clockOffset.set(Duration.ZERO);
         cluster.node("n1")
                 .states()
-                .state(AttestationService.KIND)
+                .state(AgreedAttestation.KIND)
                 .renew(Duration.ofMinutes(1), _ -> List.of(new AttestationKeys.Replaced(AttestationKeys.BLANK)));
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class InventoryTest {
-    private final KeyFixture keys = new KeyFixture();
+    private final KeyFixture keys = new KeyFixture().withAllSlots();
 
     @AfterEach
     void close() {

@@ -26,31 +26,16 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
-import io.craton.hsm.ops.attest.AttestationService;
+import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.application.TokenSessionResource;
 import io.craton.hsm.ops.route.key.InventoryResource;
-import io.craton.hsm.ops.route.key.KeyCertificateResource;
-import io.craton.hsm.ops.route.key.KeyDetailResource;
-import io.craton.hsm.ops.route.key.KeyExportResource;
-import io.craton.hsm.ops.route.key.KeyImportResource;
-import io.craton.hsm.ops.route.key.KeyLimitResource;
-import io.craton.hsm.ops.route.key.KeyResource;
-import io.craton.hsm.ops.route.key.KeyStateResource;
-import io.craton.hsm.ops.route.key.MigrationResource;
-import io.craton.hsm.ops.route.key.ObjectResource;
-import io.craton.hsm.ops.route.key.RotationResource;
+import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.key.UsageResource;
 import io.craton.hsm.ops.route.token.SlotResource;
-import io.craton.hsm.ops.route.token.StatefulSigningResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
-import io.craton.hsm.ops.route.transfer.AttestationKeyResource;
-import io.craton.hsm.ops.route.transfer.StatementResource;
-import io.craton.hsm.ops.route.transfer.TransferExportResource;
-import io.craton.hsm.ops.route.transfer.TransferImportResource;
-import io.craton.hsm.ops.route.transfer.TransportKeyResource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -110,23 +95,8 @@ public final class KeyFixture implements AutoCloseable {
                         new SlotResource(fixture).routes(),
                         new UnattendedResource(fixture).routes(),
                         new TokenSessionResource(fixture, fixture.sessions).routes(),
-                        new ObjectResource(fixture, fixture.sessions).routes(),
-                        new KeyResource(fixture, fixture.sessions).routes(),
-                        new KeyDetailResource(fixture, fixture.sessions, false).routes(),
-                        new KeyImportResource(fixture, fixture.sessions).routes(),
-                        new KeyStateResource(fixture).routes(),
-                        new RotationResource(fixture, fixture.sessions).routes(),
+                        KeyRoutes.all(fixture, fixture.sessions, false),
                         new InventoryResource(fixture, "test").routes(),
-                        new KeyExportResource(fixture, fixture.sessions).routes(),
-                        new MigrationResource(fixture, fixture.sessions).routes(),
-                        new KeyLimitResource(fixture, fixture.sessions).routes(),
-                        new StatefulSigningResource(fixture).routes(),
-                        new KeyCertificateResource(fixture, fixture.sessions).routes(),
-                        new AttestationKeyResource(fixture).routes(),
-                        new StatementResource(fixture, fixture.sessions).routes(),
-                        new TransportKeyResource(fixture, fixture.sessions).routes(),
-                        new TransferExportResource(fixture, fixture.sessions).routes(),
-                        new TransferImportResource(fixture, fixture.sessions).routes(),
                         new UsageResource(fixture).routes())
                 .flatMap(List::stream)
                 .toList();
@@ -163,6 +133,16 @@ public final class KeyFixture implements AutoCloseable {
                 Principal.operator("test"),
                 System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
                 call -> fixture.hsm.ask(call, request.apply(open.handle())));
+    }
+
+    /** Gives slot 1 its leader back. */
+    public KeyFixture withAllSlots() {
+        fixture.admin.allSlotsAnswer = true;
+        return this;
+    }
+
+    public TokenSessions sessions() {
+        return fixture.sessions;
     }
 
     public NodeAccess node() {

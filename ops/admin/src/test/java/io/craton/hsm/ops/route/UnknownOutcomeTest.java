@@ -9,8 +9,9 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.StateRequest;
 import io.craton.hsm.ops.audit.MemoryTrail;
-import io.craton.hsm.ops.route.key.KeyStateResource;
+import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.TokenResource;
 import java.time.Duration;
 import java.util.List;
@@ -81,11 +82,10 @@ class UnknownOutcomeTest {
     void canTellAfterwardsWhetherAKeyWasSuspended() {
         try (KeyFixture keys = new KeyFixture()) {
             Map<String, String> path = Map.of("slot", "0", "key", keys.generate("aes", "stopped"));
-            var route = (Route<KeyStateResource.StateRequest, ?>) new KeyStateResource(keys.node())
-                    .routes().stream()
-                            .filter(each -> each.operation() == AdminOperation.KEY_SUSPEND)
-                            .findFirst()
-                            .orElseThrow();
+            var route = (Route<StateRequest, ?>) KeyRoutes.all(keys.node(), keys.sessions(), false).stream()
+                    .filter(each -> each.operation() == AdminOperation.KEY_SUSPEND)
+                    .findFirst()
+                    .orElseThrow();
             UnknownOutcome unknown = new UnknownOutcome();
 
             var _ = unknown.during(() -> route.handler()
@@ -95,7 +95,7 @@ class UnknownOutcomeTest {
                             List.of(),
                             Optional.of(OLGA),
                             path,
-                            new KeyStateResource.StateRequest("test"),
+                            new StateRequest("test"),
                             System.nanoTime() + PATIENCE.toNanos())));
 
             await().atMost(PATIENCE)

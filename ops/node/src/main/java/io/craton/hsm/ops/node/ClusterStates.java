@@ -18,7 +18,7 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
-import io.craton.hsm.ops.attest.AttestationService;
+import io.craton.hsm.ops.attest.AgreedAttestation;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.backup.BackupSchedule;
@@ -44,7 +44,7 @@ final class ClusterStates {
             AgreedSettings.KIND,
             OperatorCertificateService.KIND,
             ClientCertificateService.KIND,
-            AttestationService.KIND,
+            AgreedAttestation.KIND,
             ClusterUpgrade.KIND,
             KeyReplacement.KIND,
             KeyProtectionService.KIND,
@@ -87,7 +87,7 @@ final class ClusterStates {
                         agreed.state(HeapExchange.KIND), HeapExchange.KIND, _ -> List.of(), NodeHeaps.Changed::new),
                 KeyProtectionService.journal(agreed),
                 MemberKeyService.journal(agreed),
-                AttestationService.journal(agreed, clusterKey),
+                AgreedAttestation.journal(agreed, clusterKey),
                 new AgreedJournal<>(
                         agreed.state(ClusterUpgrade.KIND),
                         ClusterUpgrade.KIND,

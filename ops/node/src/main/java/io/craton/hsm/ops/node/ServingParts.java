@@ -35,13 +35,14 @@ import io.craton.hsm.gateway.GatewayServer;
 import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.GatewayStartException;
 import io.craton.hsm.gateway.NetworkSettings;
+import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.ops.attest.AttestationService;
+import io.craton.hsm.ops.attest.AgreedAttestation;
 import io.craton.hsm.ops.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.backup.BackupSchedule;
@@ -271,7 +272,7 @@ final class ServingParts implements AutoCloseable {
                     keys,
                     keyProtection,
                     new AttestationService(
-                            agreed,
+                            new AgreedAttestation(agreed),
                             crypto,
                             clusterKey,
                             new AttestationService.Issuer(

@@ -3,12 +3,15 @@ package io.craton.hsm.ops.route.key;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.formats.inventory.KeyStrength;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.TokenObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -108,21 +111,15 @@ record InventoryPage(
             return new InventoryKey(
                     slot,
                     token,
-                    KeyEntry.handle(summary.handle()),
+                    KeyWords.handle(summary.handle()),
                     ObjectName.of(attributes).label(),
                     kind(summary),
-                    attributes.keyType().map(ObjectView::word).orElse(null),
-                    attributes
-                            .keyType()
-                            .map(type -> KeyEntry.algorithm(type, attributes))
-                            .orElse(""),
+                    attributes.keyType().map(KeyWords::word).orElse(null),
+                    attributes.keyType().map(_ -> KeySpec.describe(attributes)).orElse(""),
                     strength.map(KeyStrength::sizeBits).filter(bits -> bits > 0).orElse(null),
                     strength.map(KeyStrength::securityBits).orElse(null),
                     strength.map(KeyStrength::quantumCategory).orElse(null),
-                    KeyPurpose.USAGES.stream()
-                            .filter(attributes::flag)
-                            .map(ObjectView::word)
-                            .toList(),
+                    TokenObject.of(summary.main()).usages(),
                     summary.isLocked() && summary.state() == KeyState.ACTIVE
                             ? "unknown"
                             : summary.state().word(),
@@ -148,7 +145,7 @@ record InventoryPage(
                     .map(it -> it == ObjectClass.PRIVATE_KEY
                                     && key.first(ObjectClass.PUBLIC_KEY).isPresent()
                             ? "key-pair"
-                            : ObjectView.word(it))
+                            : KeyWords.word(it))
                     .orElse("locked");
         }
 

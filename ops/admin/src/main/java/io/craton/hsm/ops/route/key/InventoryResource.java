@@ -3,12 +3,8 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.KeyRequest;
-import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyPage;
@@ -16,6 +12,7 @@ import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
@@ -135,6 +132,12 @@ public final class InventoryResource {
                         ProblemKind.MALFORMED_REQUEST, "A policy must be one of: " + String.join(", ", known) + ".");
     }
 
+    private RouteResult<KeyPage> keysOf(SlotId slot, ObjectHandle after, int limit, ApiCall<?> call) {
+        ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
+        return RouteResult.caught(
+                () -> RouteResult.of(OperatorApplication.keys(node, brief, slot).page("", after, limit)));
+    }
+
     /** Ends the page early if the next token might not answer before the deadline. */
     private InventoryPage page(HsmService service, AdminService admin, Query query, ApiCall<?> call) {
         Instant now = admin.time().instant();
@@ -154,11 +157,8 @@ public final class InventoryResource {
             } else if (!slots.found().contains(new SlotId(slot))
                     && (slots.isComplete() || query.endSlot() == service.slots())) {
                 at = Position.at(slot + 1);
-            } else if (service.ask(
-                            Call.withoutSession(call.principal(), System.nanoTime() + TIMEOUT.toNanos()),
-                            new KeyRequest.ListPage(
-                                    KeyScope.of(new SlotId(slot)), "", at.after(), query.limit() - keys.size()))
-                    instanceof Outcome.Done<KeyPage>(KeyPage found)) {
+            } else if (keysOf(new SlotId(slot), at.after(), query.limit() - keys.size(), call)
+                    instanceof RouteResult.Value<KeyPage>(KeyPage found)) {
                 found.keys()
                         .forEach(key -> key.versions().stream()
                                 .filter(version ->

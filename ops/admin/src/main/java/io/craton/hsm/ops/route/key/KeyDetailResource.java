@@ -1,68 +1,136 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.actors.view.ObjectSummary;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.application.RegisteredApplication;
-import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.OpenSshKey;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.CertificateEntry;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyDetails;
+import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSessions;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 
 /** Lists and shows keys. */
-public final class KeyDetailResource {
-
-    private final NodeAccess node;
-    private final TokenSessions sessions;
+final class KeyDetailResource {
+    private final KeyRoutes routes;
     private final boolean isApprovedMode;
 
-    public KeyDetailResource(NodeAccess node, TokenSessions sessions, boolean isApprovedMode) {
-        this.node = node;
-        this.sessions = sessions;
+    KeyDetailResource(KeyRoutes routes, boolean isApprovedMode) {
+        this.routes = routes;
         this.isApprovedMode = isApprovedMode;
     }
 
-    public List<Route<?, ?>> routes() {
+    List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.KEY_LIST,
-                        KeyListing.KeySearch.class,
-                        KeyListing.KeyList.class,
-                        call -> TokenAccess.of(
-                                node,
-                                sessions,
-                                call,
-                                access -> new KeyListing(access, call.request(), now(access)).list())),
-                new Route<>(
-                        AdminOperation.KEY_SHOW,
-                        Route.Nothing.class,
-                        KeyDetails.class,
-                        call -> TokenAccess.withKey(node, sessions, call, this::show)));
+                routes.direct(KeyApi.LIST, call -> new KeyListing(call.keys(), call.request()).list(isApprovedMode)),
+                routes.direct(KeyApi.SHOW, this::show));
     }
 
-    private KeyEntry.Circumstances now(TokenAccess access) {
-        return KeyEntry.Circumstances.of(access.admin(), isApprovedMode);
+    private KeyDetails show(KeyCall<Nothing> call) {
+        KeyService keys = call.keys();
+        Key key = call.key();
+        Key.Version version = key.selectedVersion();
+        List<TokenObject> objects = version.handles().stream().map(keys::object).toList();
+        TokenObject main = objects.getFirst();
+        KeyEntry entry = KeyRecords.entry(keys, key, version, isApprovedMode);
+        List<KeyHistory> histories = call.histories(version);
+        List<KeyDetails.RecentUser> users = KeyRecords.users(histories).stream()
+                .map(KeyDetailResource::user)
+                .toList();
+        return new KeyDetails(
+                keys.slot().value(),
+                keys.tokenLabel(),
+                entry,
+                KeyRecords.state(main.handle(), version.status(), keys.time().millis()),
+                objects.stream().map(KeyRecords::whole).toList(),
+                new KeyDescription(version).protection(),
+                main.publicKeyPem().orElse(null),
+                OpenSshKey.of(main).orElse(null),
+                objects.stream()
+                        .filter(it -> it.is(ObjectClass.CERTIFICATE))
+                        .flatMap(it -> ParsedCertificate.of(it).map(parsed -> certificate(it, parsed, main)).stream())
+                        .toList(),
+                days(histories, keys.time().today()),
+                users,
+                call.permitted(main.attributes()).orElse(null),
+                loss(objects, version, entry, users));
     }
 
-    private RouteResult<KeyDetails> show(TokenAccess access, ObjectSummary object) {
-        return access.groupOf(object)
-                .then(group -> access.objects(
-                        group.handles().stream().map(KeyEntry::handle).toList()))
-                .then(objects -> RouteResult.of(new KeyGroup(objects)))
-                .then(group -> KeyDetails.of(
-                        access,
-                        group,
-                        now(access),
-                        permitted(access.slot(), group.main().attributes())));
+    private static KeyDetails.RecentUser user(UseCount count) {
+        KeyUser user = count.last().user();
+        return new KeyDetails.RecentUser(
+                user.name(), UsageView.kind(user), count.uses(), KeyRecords.time(count.last()));
     }
 
-    private Optional<List<String>> permitted(SlotId slot, Attributes key) {
-        return node.applications()
-                .map(registry -> registry.permitted(slot, key).stream()
-                        .map(RegisteredApplication::name)
-                        .toList());
+    private static CertificateEntry certificate(TokenObject object, ParsedCertificate parsed, TokenObject key) {
+        X509Certificate certificate = parsed.x509();
+        return new CertificateEntry(
+                KeyWords.handle(object.handle()),
+                object.label(),
+                parsed.subject(),
+                certificate.getIssuerX500Principal().toString(),
+                certificate.getSerialNumber().toString(16),
+                certificate.getNotBefore().toInstant().toString(),
+                certificate.getNotAfter().toInstant().toString(),
+                object.equals(key) || parsed.publicKey().equals(key.publicKey()),
+                parsed.pem());
+    }
+
+    private static List<KeyDetails.UsesOfDay> days(List<KeyHistory> histories, LocalDate today) {
+        return today.minusDays(UsageLimits.MAX_DAYS - 1)
+                .datesUntil(today.plusDays(1))
+                .map(date -> {
+                    int day = Math.toIntExact(date.toEpochDay());
+                    return new KeyDetails.UsesOfDay(
+                            date.toString(),
+                            histories.stream()
+                                    .mapToLong(it -> it.days().between(day, day))
+                                    .sum());
+                })
+                .toList();
+    }
+
+    private static String loss(
+            List<TokenObject> objects, Key.Version version, KeyEntry entry, List<KeyDetails.RecentUser> users) {
+        return "This destroys " + KeyRecords.partsInWords(objects) + " on all nodes. It cannot be undone."
+                + (new KeyDescription(version).recoversData()
+                        ? " Anything that only this key can decrypt, unwrap or derive is lost too."
+                        : "")
+                + (objects.getFirst().isKey() ? " " + use(entry, users) : "");
+    }
+
+    private static String use(KeyEntry key, List<KeyDetails.RecentUser> users) {
+        if (key.lastUsedAt() == null) {
+            return "No use of it has been recorded.";
+        }
+        List<String> names = users.stream()
+                .map(user -> user.kind() + " " + KeyWords.quote(user.name()) + " (" + minute(user.lastUsedAt()) + ")")
+                .toList();
+        return "It has " + KeyWords.count(key.uses(), "recorded use") + ", most recently by "
+                + (names.isEmpty()
+                        ? KeyWords.quote(String.valueOf(key.lastUsedBy())) + " (" + minute(key.lastUsedAt()) + ")"
+                        : KeyWords.list(names))
+                + ".";
+    }
+
+    private static String minute(String instant) {
+        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT)
+                .format(Instant.parse(instant).atOffset(ZoneOffset.UTC));
     }
 }

@@ -1,220 +1,156 @@
 package io.craton.hsm.ops.route.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.core.mechanism.NamedCurve;
-import io.craton.hsm.core.mechanism.ParameterSet;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Template;
-import io.craton.hsm.ops.route.ChangeSummary;
-import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.Deletion;
+import io.craton.hsm.ops.api.key.GenerateRequest;
+import io.craton.hsm.ops.api.key.Generated;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyChanged;
+import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSessions;
-import io.craton.hsm.ops.route.token.TokenWords;
-import java.util.Arrays;
+import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Generates keys in a token. */
-public final class KeyResource {
-    private static final int DEFAULT_RSA_BITS = 3_072;
-    private static final int DEFAULT_SECRET_BITS = 256;
+/** Generates and destroys keys. */
+final class KeyResource {
+    /** Leaves time to notice a mistake; to destroy a key sooner, destroy it at once. */
+    private static final Duration MIN_DELAY = Duration.ofHours(1);
 
-    /**
-     * @param type {@code rsa}, {@code ec}, {@code ed25519}, {@code hss}, {@code xmss}, {@code aes} or {@code generic-secret}
-     * @param id hexadecimal; default: random for a key pair, none for a secret key
-     * @param bits the size of an RSA modulus (default 3072) or a secret key (default 256)
-     * @param curve the name of a {@link NamedCurve}, such as {@code p-384}; default {@code p-256}
-     * @param usage {@code sign}, {@code encrypt}, {@code wrap} or {@code derive}, or several with commas; the default
-     *     depends on the type
-     * @param parameters of an HSS key, such as {@code H10/W8+H5/W8}; or the name of an XMSS or XMSS^MT parameter set
-     * @param extractable whether the key may be wrapped and transferred; default false
-     */
-    public record KeyRequest(
-            String type,
-            String label,
-            @Nullable String id,
-            @Nullable Integer bits,
-            @Nullable String curve,
-            @Nullable String usage,
-            @Nullable String parameters,
-            @Nullable Boolean extractable) {
-        boolean isExtractable() {
-            return Objects.requireNonNullElse(extractable, false);
+    private static final Duration MAX_DELAY = Duration.ofDays(3_660);
+
+    private final KeyRoutes routes;
+
+    KeyResource(KeyRoutes routes) {
+        this.routes = routes;
+    }
+
+    List<Route<?, ?>> routes() {
+        return List.of(
+                routes.planned(KeyApi.GENERATE, KeyResource::generate),
+                routes.planned(KeyApi.DESTROY, KeyResource::destroy),
+                routes.planned(KeyApi.SCHEDULE_DELETION, KeyResource::scheduleDeletion),
+                routes.planned(KeyApi.CANCEL_DELETION, KeyResource::cancelDeletion));
+    }
+
+    private static Plan<Generated> generate(KeyCall<GenerateRequest> call) {
+        GenerateRequest request = call.request();
+        KeySpec spec = spec(request);
+        boolean isExtractable = KeyCall.isSet(request.extractable());
+        KeyProperties properties = properties(request.id(), request.usage())
+                .withExposure(isExtractable ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE)
+                .withDates(date(request.validFrom()), date(request.validUntil()));
+        String key = "the " + (spec.type().isStateful() ? "stateful " : "") + spec + " key "
+                + KeyWords.quote(request.label());
+        return new Plan<>(
+                token -> "Generate " + key + " in " + token + (isExtractable ? " as an extractable key" : ""),
+                "",
+                () -> {
+                    String token = KeyWords.quote(call.keys().tokenLabel());
+                    Key.Version made = call.keys()
+                            .generate(request.label(), spec, properties)
+                            .selectedVersion();
+                    return new Generated(
+                            KeyWords.handle(made.handle()),
+                            made.first(ObjectClass.PUBLIC_KEY)
+                                    .map(it -> KeyWords.handle(it.handle()))
+                                    .orElse(null),
+                            made.id().toHex(),
+                            "Generated " + key + " in token " + token + ", with ID "
+                                    + made.id().toHex() + ".");
+                });
+    }
+
+    /** A size that does not apply is refused, because the caller would get a weaker or another key than expected. */
+    private static KeySpec spec(GenerateRequest request) {
+        KeySpec named = KeySpec.named(request.type());
+        Map<KeySpec.Option, String> given = new EnumMap<>(KeySpec.Option.class);
+        Optional.ofNullable(request.bits()).ifPresent(it -> given.put(KeySpec.Option.BITS, it.toString()));
+        Optional.ofNullable(request.curve()).ifPresent(it -> given.put(KeySpec.Option.CURVE, it));
+        Optional.ofNullable(request.parameters()).ifPresent(it -> given.put(KeySpec.Option.PARAMETERS, it));
+        KeySpec.Family family = named.family();
+        String size = family.name().equalsIgnoreCase(request.type()) ? given.remove(family.option()) : null;
+        if (!given.isEmpty()) {
+            throw Refusal.malformed("The type " + request.type() + " takes no "
+                    + KeyWords.word(given.keySet().iterator().next()) + ".");
+        }
+        return size == null ? named : family.spec(size);
+    }
+
+    /** The properties that generated and imported keys have in common. */
+    static KeyProperties properties(@Nullable String id, @Nullable String usage) {
+        KeyProperties properties = KeyProperties.DEFAULT.withPurposes(KeyPurpose.parse(usage));
+        try {
+            return id == null || id.isEmpty() ? properties : properties.withId(Octets.ofHex(id));
+        } catch (IllegalArgumentException e) {
+            throw Refusal.malformed("The ID must be hexadecimal.");
         }
     }
 
-    /**
-     * @param publicKey absent for a secret key
-     * @param id hexadecimal; empty if the key has none
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Generated(String key, @Nullable String publicKey, String id) {}
-
-    /** @param size the attribute that selects the size or curve */
-    private record Kind(KeyType type, Mechanism mechanism, Attributes.Builder size) {}
-
-    private final NodeAccess node;
-    private final TokenSessions sessions;
-
-    public KeyResource(NodeAccess node, TokenSessions sessions) {
-        this.node = node;
-        this.sessions = sessions;
+    private static @Nullable LocalDate date(@Nullable String text) {
+        try {
+            return text == null ? null : LocalDate.parse(text);
+        } catch (DateTimeParseException e) {
+            throw Refusal.malformed("A date must have the form YYYY-MM-DD.");
+        }
     }
 
-    public List<Route<?, ?>> routes() {
-        return List.of(new Route<>(
-                        AdminOperation.KEY_GENERATE,
-                        KeyRequest.class,
-                        Generated.class,
-                        call -> TokenAccess.of(node, sessions, call, access -> generate(access, call.request())))
-                .describedBy(call -> TokenWords.describe(
-                        node,
-                        sessions,
-                        call,
-                        token -> "Generate " + words(call.request()) + " key "
-                                + ChangeSummary.quote(call.request().label()) + " in " + token.name()
-                                + (call.request().isExtractable() ? " as an extractable key" : ""))));
-    }
-
-    private static String words(KeyRequest request) {
-        int secretBits = Objects.requireNonNullElse(request.bits(), DEFAULT_SECRET_BITS);
-        return switch (request.type()) {
-            case "rsa" -> "the RSA-" + Objects.requireNonNullElse(request.bits(), DEFAULT_RSA_BITS);
-            case "ec" ->
-                "the EC" + namedCurve(request).map(curve -> " " + curve).orElse("");
-            case "ed25519" -> "the Ed25519";
-            case "hss", "xmss" -> "the stateful " + ChangeSummary.quote(StatefulKeyChoice.name(request));
-            case "aes" -> "the AES-" + secretBits;
-            case "generic-secret" -> "the " + secretBits + "-bit secret";
-            default -> "the " + ChangeSummary.quote(request.type());
-        };
-    }
-
-    private static RouteResult<Generated> generate(TokenAccess access, KeyRequest request) {
-        return kind(request).then(kind -> {
-            String id = Objects.requireNonNullElseGet(
-                    request.id(), () -> kind.type().isSecret() ? "" : NewKeys.randomId());
-            return NewKeys.identity(request.label(), id)
-                    .then(identity -> KeyPurpose.parse(request.usage(), kind.type())
-                            .then(purposes -> {
-                                Function<ObjectClass, Attributes.Builder> common = objectClass -> identity.toBuilder()
-                                        .putAll(KeyPurpose.attributes(purposes, objectClass, kind.type()));
-                                return kind.type().isSecret()
-                                        ? secret(access, kind, common, id, request.isExtractable())
-                                        : pair(access, kind, common, id, request.isExtractable());
-                            }));
+    private static Plan<KeyChanged> destroy(KeyCall<Deletion.Destroy> call) {
+        Key key = call.key();
+        boolean isAll = KeyCall.isSet(call.request().allVersions());
+        List<ObjectHandle> parts = isAll ? key.handles() : key.selectedVersion().handles();
+        String versions = isAll ? " with " + KeyWords.count(key.versions().size(), "version") : "";
+        String objects = isAll
+                ? KeyWords.of(key.current()) + versions
+                : KeyRecords.partsInWords(key.selectedVersion().parts().stream()
+                        .map(TokenObject::of)
+                        .toList());
+        String name = call.keys().inWords(key);
+        return new Plan<>(token -> "Destroy " + objects + " in " + token, parts, () -> {
+            call.keys().destroy(key, isAll);
+            return new KeyChanged("Destroyed " + name + versions + ".");
         });
     }
 
-    private static RouteResult<Kind> kind(KeyRequest request) {
-        Attributes.Builder size = Attributes.builder();
-        return switch (request.type()) {
-            case "rsa" ->
-                RouteResult.of(new Kind(
-                        KeyType.RSA,
-                        Mechanism.RSA_PKCS_KEY_PAIR_GEN,
-                        size.put(
-                                AttributeType.MODULUS_BITS,
-                                Objects.requireNonNullElse(request.bits(), DEFAULT_RSA_BITS))));
-            case "ec" ->
-                curve(request)
-                        .then(curve -> RouteResult.of(new Kind(
-                                KeyType.EC,
-                                Mechanism.EC_KEY_PAIR_GEN,
-                                size.put(AttributeType.EC_PARAMS, curve.ecParams()))));
-            case "ed25519" ->
-                RouteResult.of(new Kind(
-                        KeyType.EC_EDWARDS,
-                        Mechanism.EC_EDWARDS_KEY_PAIR_GEN,
-                        size.put(AttributeType.EC_PARAMS, ParameterSet.ED25519.identifier())));
-            case "hss", "xmss" ->
-                StatefulKeyChoice.scheme(request)
-                        .then(scheme -> RouteResult.of(new Kind(
-                                scheme.keyType(),
-                                Mechanism.valueOf(scheme.keyType() + "_KEY_PAIR_GEN"),
-                                scheme.attributes().toBuilder())));
-            case "aes" -> secretKind(request, KeyType.AES, Mechanism.AES_KEY_GEN);
-            case "generic-secret" -> secretKind(request, KeyType.GENERIC_SECRET, Mechanism.GENERIC_SECRET_KEY_GEN);
-            default ->
-                RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST,
-                        "The type must be rsa, ec, ed25519, hss, xmss, aes or generic-secret.");
-        };
+    private static Plan<KeyChanged> scheduleDeletion(KeyCall<Deletion.Schedule> call) {
+        Duration delay = Periods.parse("waiting period", call.request().after(), MIN_DELAY, MAX_DELAY);
+        Key key = call.key();
+        String name = KeyWords.capitalized(call.keys().inWords(key));
+        return Plan.of(
+                key,
+                "Destroy, after " + Periods.text(delay.toMillis()) + ", all versions of "
+                        + KeyWords.of(key.selectedVersion()),
+                () -> new KeyChanged(name + " will be destroyed with all its versions"
+                        + call.keys()
+                                .scheduleDeletion(key, delay)
+                                .deletion()
+                                .map(it -> " at " + Periods.time(it.dueMillis()))
+                                .orElse("")
+                        + ". It can be used until then."));
     }
 
-    private static Optional<NamedCurve> namedCurve(KeyRequest request) {
-        return request.curve() == null ? Optional.of(NamedCurve.P_256) : NamedCurve.named(request.curve());
-    }
-
-    private static RouteResult<NamedCurve> curve(KeyRequest request) {
-        return namedCurve(request)
-                .map(RouteResult::of)
-                .orElseGet(() -> RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST,
-                        "Unknown curve. Supported curves: "
-                                + Arrays.stream(NamedCurve.values())
-                                        .map(NamedCurve::toString)
-                                        .collect(Collectors.joining(", "))
-                                + "."));
-    }
-
-    private static RouteResult<Kind> secretKind(KeyRequest request, KeyType type, Mechanism mechanism) {
-        int bits = Objects.requireNonNullElse(request.bits(), DEFAULT_SECRET_BITS);
-        return bits <= 0 || bits % 8 != 0
-                ? RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST,
-                        "The size of a secret key must be a positive multiple of 8 bits.")
-                : RouteResult.of(
-                        new Kind(type, mechanism, Attributes.builder().put(AttributeType.VALUE_LEN, bits / 8)));
-    }
-
-    private static RouteResult<Generated> pair(
-            TokenAccess access,
-            Kind kind,
-            Function<ObjectClass, Attributes.Builder> common,
-            String id,
-            boolean extractable) {
-        // Only HSS has its parameters in the template of the private key.
-        ObjectClass sized = kind.type() == KeyType.HSS ? ObjectClass.PRIVATE_KEY : ObjectClass.PUBLIC_KEY;
-        Function<ObjectClass, Attributes> template = objectClass -> common.apply(objectClass)
-                .putAll(objectClass == sized ? kind.size().build() : Attributes.NONE)
-                .build();
-        Attributes publicKey = template.apply(ObjectClass.PUBLIC_KEY);
-        Attributes privateKey = NewKeys.protectedKey(template.apply(ObjectClass.PRIVATE_KEY)).toBuilder()
-                .put(AttributeType.EXTRACTABLE, extractable)
-                .build();
-        return access.ask(session -> new HsmRequest.GenerateKeyPair(
-                        session, kind.mechanism(), Template.of(publicKey), Template.of(privateKey)))
-                .then(pair -> RouteResult.of(
-                        new Generated(KeyEntry.handle(pair.privateKey()), KeyEntry.handle(pair.publicKey()), id)));
-    }
-
-    private static RouteResult<Generated> secret(
-            TokenAccess access,
-            Kind kind,
-            Function<ObjectClass, Attributes.Builder> common,
-            String id,
-            boolean extractable) {
-        Attributes key =
-                NewKeys.protectedKey(common.apply(ObjectClass.SECRET_KEY)
-                                .putAll(kind.size().build())
-                                .build())
-                        .toBuilder()
-                        .put(AttributeType.EXTRACTABLE, extractable)
-                        .build();
-        return access.ask(session -> new HsmRequest.GenerateKey(session, kind.mechanism(), Template.of(key)))
-                .then(handle -> RouteResult.of(new Generated(KeyEntry.handle(handle), null, id)));
+    private static Plan<KeyChanged> cancelDeletion(KeyCall<Nothing> call) {
+        Key key = call.key();
+        String name = KeyWords.capitalized(call.keys().inWords(key));
+        return Plan.of(key, "Cancel the deletion of " + KeyWords.of(key.selectedVersion()), () -> {
+            call.keys().cancelDeletion(key);
+            return new KeyChanged(name + " is not scheduled for deletion now.");
+        });
     }
 }

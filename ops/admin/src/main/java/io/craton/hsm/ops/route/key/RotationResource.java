@@ -1,107 +1,254 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.Problem;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.RotationGrants;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Rotations;
+import io.craton.hsm.ops.api.key.VersionList;
+import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSessions;
+import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import io.craton.hsm.ops.route.token.TokenWords;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Rotates keys, and manages their rotation schedules. Periods are a number with the unit d, h, m or s. */
-public final class RotationResource {
+/** Lists the versions of keys, rotates them, and manages their rotation schedules. */
+final class RotationResource {
+    private static final Duration DEFAULT_OVERLAP = Duration.ofDays(7);
 
-    /**
-     * @param overlap how long the current version stays active; default: that of the schedule, or 7d
-     * @param stage whether the new version waits for {@code key.complete-rotation}; default: only if it could not
-     *     replace the current one yet
-     */
-    record RotateRequest(@Nullable String overlap, @Nullable Boolean stage) implements Route.OnRecord {}
+    /** A key has a limited number of versions, and shorter intervals would soon use them up. */
+    private static final Duration MIN_INTERVAL = Duration.ofHours(1);
 
-    /** @param force even if the staged version lacks the certificate, trust, grants or limits of the current one */
-    record CompleteRequest(
-            @Nullable String overlap, @Nullable Boolean force) implements Route.OnRecord {}
+    private static final Duration MAX_PERIOD = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
 
-    /**
-     * @param first the time until the first rotation; default: one interval
-     * @param stage whether every new version waits for {@code key.complete-rotation}
-     */
-    record ScheduleRequest(
-            String every,
-            @Nullable String overlap,
-            @Nullable String first,
-            @Nullable Boolean stage) implements Route.OnRecord {}
+    /** The applications that a warning names. */
+    private static final int MAX_NAMED = 5;
 
-    /**
-     * @param newest the handle of the newest version
-     * @param newestStage {@code staged} or {@code current}
-     */
-    record RotationResult(int slot, String newest, int version, String newestStage, String words)
-            implements Route.ResultOnRecord {}
+    private final KeyRoutes routes;
 
-    private final NodeAccess node;
-    private final TokenSessions sessions;
-
-    public RotationResource(NodeAccess node, TokenSessions sessions) {
-        this.node = node;
-        this.sessions = sessions;
+    RotationResource(KeyRoutes routes) {
+        this.routes = routes;
     }
 
-    public List<Route<?, ?>> routes() {
+    List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.KEY_VERSIONS,
-                        Route.Nothing.class,
-                        VersionList.class,
-                        call -> withKey(call, key -> RouteResult.of(VersionList.of(key.whole())))),
-                change(AdminOperation.KEY_ROTATE, RotateRequest.class, RotatedKey::rotate),
-                change(AdminOperation.KEY_ROTATION_COMPLETE, CompleteRequest.class, RotatedKey::complete),
-                change(AdminOperation.KEY_ROTATION_SET, ScheduleRequest.class, RotatedKey::schedule),
-                change(AdminOperation.KEY_ROTATION_REMOVE, Route.Nothing.class, (key, _) -> key.unschedule()));
-    }
-
-    private <Q extends Record> Route<Q, RotationResult> change(
-            AdminOperation operation, Class<Q> request, BiFunction<RotatedKey, Q, RouteResult<RotatedKey.Step>> step) {
-        return new Route<>(
-                        operation,
-                        request,
-                        RotationResult.class,
-                        call -> withKey(
-                                call,
-                                key -> asUser(key)
-                                        .then(_ -> step.apply(key, call.request()))
-                                        .then(it -> it.action().get())))
-                .describedBy(call -> withKey(
-                        call,
-                        key -> asUser(key)
-                                .then(_ -> step.apply(key, call.request()))
-                                .then(it -> TokenWords.describe(
-                                        node,
-                                        key.access().slot(),
-                                        call,
-                                        token -> it.words() + " in " + token.name()))));
+                routes.direct(KeyApi.VERSIONS, RotationResource::versions),
+                routes.planned(KeyApi.ROTATE, call -> rotate(asUser(call))),
+                routes.planned(KeyApi.COMPLETE_ROTATION, call -> complete(asUser(call))),
+                routes.planned(KeyApi.SCHEDULE_ROTATION, call -> schedule(asUser(call))),
+                routes.planned(KeyApi.UNSCHEDULE_ROTATION, call -> unschedule(asUser(call))));
     }
 
     /** The token asks for the PIN only if a part of the key is private. */
-    private static RouteResult<Boolean> asUser(RotatedKey key) {
-        return key.access().session().login().equals(Optional.of(io.craton.hsm.core.id.Role.USER))
-                ? RouteResult.of(true)
-                : new RouteResult.Refused<>(Problem.of(Fault.USER_NOT_LOGGED_IN));
+    private <Q> KeyCall<Q> asUser(KeyCall<Q> call) {
+        if (!routes.session(call.api()).login().equals(Optional.of(Role.USER))) {
+            throw Refusal.of(Fault.USER_NOT_LOGGED_IN);
+        }
+        return call;
     }
 
-    private <R> RouteResult<R> withKey(ApiCall<?> call, Function<RotatedKey, RouteResult<R>> next) {
-        return TokenAccess.withKey(
-                node,
-                sessions,
-                call,
-                (access, key) ->
-                        access.key(key.object()).then(found -> next.apply(new RotatedKey(node, access, key, found))));
+    private static VersionList versions(KeyCall<Nothing> call) {
+        Key key = call.key();
+        return new VersionList(
+                key.versions().stream().map(RotationResource::entry).toList(),
+                key.schedule()
+                        .map(it -> new VersionList.ScheduleEntry(
+                                Periods.text(it.everyMillis()),
+                                Periods.text(it.overlapMillis()),
+                                it.isStaged(),
+                                Periods.time(it.dueMillis())))
+                        .orElse(null),
+                warning(call, key).orElse(null));
+    }
+
+    private static VersionList.VersionEntry entry(Key.Version version) {
+        return new VersionList.VersionEntry(
+                version.number(),
+                KeyWords.handle(version.handle()),
+                version.label(),
+                version.id().toHex(),
+                KeyWords.word(version.stage()),
+                version.state().word(),
+                !version.certificates().isEmpty(),
+                version.totals().created().map(KeyRecords::time).orElse(null),
+                activeUntil(version).orElse(null),
+                version.totals().used().map(it -> KeyRecords.time(it.last())).orElse(null));
+    }
+
+    private static Optional<String> activeUntil(Key.Version version) {
+        return version.endMillis()
+                .filter(_ -> version.state() == KeyState.ACTIVE)
+                .map(Periods::time);
+    }
+
+    /** A PKCS#11 ciphertext does not say which version made it, so the application has to know. */
+    private static Optional<String> warning(KeyCall<?> call, Key key) {
+        Key.Version current = key.current();
+        List<String> applications = new KeyDescription(current).recoversData()
+                ? KeyRecords.users(call.histories(current)).stream()
+                        .map(count -> count.last().user())
+                        .filter(user -> !user.isOperator())
+                        .limit(MAX_NAMED)
+                        .map(user -> KeyWords.quote(user.name()))
+                        .toList()
+                : List.of();
+        return applications.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Warning: PKCS#11 applications use " + KeyWords.of(current) + " ("
+                        + KeyWords.list(applications) + "). After a rotation, an application that finds the key by its"
+                        + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
+                        + " It must also give the ID of the old version, or use the label "
+                        + KeyWords.quote(key.name() + ".v" + current.number()) + ".");
+    }
+
+    private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {
+        Key key = call.key();
+        Duration overlap = overlap(key, call.request().overlap());
+        List<String> losing = grants(call).losingNextVersion(key);
+        Boolean stage = call.request().stage();
+        Staging staging = stage == null
+                ? losing.isEmpty() ? Staging.IF_NEEDED : Staging.ALWAYS
+                : stage ? Staging.ALWAYS : Staging.NEVER;
+        String words = switch (staging) {
+            case ALWAYS -> "Stage the next version of " + name(key);
+            case IF_NEEDED -> "Rotate " + name(key) + withOverlap(overlap);
+            case NEVER -> "Rotate, without staging, " + name(key) + withOverlap(overlap);
+        };
+        return Plan.of(
+                key, words, () -> rotated(call, key, losing, () -> call.keys().rotate(key, overlap, staging)));
+    }
+
+    private static Plan<Rotations.Result> complete(KeyCall<Rotations.Complete> call) {
+        Key key = call.key();
+        Key.Version staged = KeyService.staged(key);
+        boolean force = KeyCall.isSet(call.request().force());
+        List<String> losing = grants(call).losingStagedVersion(key);
+        if (!losing.isEmpty() && !force) {
+            throw Refusal.conflict(notGranted(losing) + " Change the grants, or force the completion.");
+        }
+        Duration overlap = overlap(key, call.request().overlap());
+        return new Plan<>(
+                token -> (force ? "Force version " : "Promote version ") + staged.number() + " of " + name(key)
+                        + withOverlap(overlap) + " in " + token,
+                staged.handle(),
+                () -> rotated(call, key, losing, () -> call.keys().completeRotation(key, overlap, force)));
+    }
+
+    private static Plan<Rotations.Result> schedule(KeyCall<Rotations.Schedule> call) {
+        Key key = call.key();
+        Rotations.Schedule request = call.request();
+        boolean isStaged = KeyCall.isSet(request.stage());
+        List<String> losing = grants(call).losingNextVersion(key);
+        if (!losing.isEmpty() && !isStaged) {
+            throw Refusal.conflict(notGranted(losing) + " Grant the key by its label, or stage each version.");
+        }
+        Duration every = Periods.parse("interval", request.every(), MIN_INTERVAL, MAX_PERIOD);
+        Duration first = request.first() == null
+                ? every
+                : Periods.parse("time until the first rotation", request.first(), Duration.ZERO, every);
+        Duration overlap = overlap(key, request.overlap());
+        String words = (isStaged ? "Stage a new version of " : "Rotate ") + name(key) + " every "
+                + Periods.text(every.toMillis()) + ", first after " + Periods.text(first.toMillis()) + ","
+                + withOverlap(overlap);
+        return Plan.of(key, words, () -> {
+            String done = "Schedule set for " + call.keys().inWords(key) + ".";
+            Key after = call.keys().scheduleRotation(key, every, first, overlap, isStaged);
+            return result(
+                    call,
+                    after,
+                    done
+                            + after.schedule()
+                                    .map(it -> " The next rotation is due at " + Periods.time(it.dueMillis()) + ".")
+                                    .orElse(""));
+        });
+    }
+
+    private static Plan<Rotations.Result> unschedule(KeyCall<Nothing> call) {
+        Key key = call.key();
+        String done = KeyWords.capitalized(call.keys().inWords(key)) + " has no rotation schedule now.";
+        return Plan.of(
+                key,
+                "Remove the rotation schedule of " + name(key),
+                () -> result(call, call.keys().unscheduleRotation(key), done));
+    }
+
+    private static RotationGrants grants(KeyCall<?> call) {
+        return new RotationGrants(call.keys(), key -> call.permitted(key).orElse(List.of()));
+    }
+
+    private static Duration overlap(Key key, @Nullable String text) {
+        return text == null
+                ? key.schedule()
+                        .map(it -> Duration.ofMillis(it.overlapMillis()))
+                        .orElse(DEFAULT_OVERLAP)
+                : Periods.parse("overlap", text, Duration.ZERO, MAX_PERIOD);
+    }
+
+    private static String name(Key key) {
+        return TokenObject.of(key.selectedVersion().main()).inWords();
+    }
+
+    private static String withOverlap(Duration overlap) {
+        return " with an overlap of " + Periods.text(overlap.toMillis());
+    }
+
+    private static String notGranted(List<String> applications) {
+        return "A new version has a new ID, which some grants do not cover"
+                + TokenWords.clause("affected:", applications) + ".";
+    }
+
+    private static Rotations.Result rotated(KeyCall<?> call, Key before, List<String> losing, Supplier<Key> change) {
+        String name = " of the key " + KeyWords.quote(before.name()) + " in token "
+                + KeyWords.quote(call.keys().tokenLabel());
+        String warning = warning(call, before).map(it -> " " + it).orElse("");
+        Key after = change.get();
+        List<Key.Version> versions = after.versions();
+        Key.Version newest = versions.getLast();
+        Optional<Key.Version> previous = versions.reversed().stream().skip(1).findFirst();
+        String grants = losing.isEmpty() ? "" : " " + notGranted(losing);
+        String fate = newest.stage() == Key.Stage.STAGED
+                ? " is staged, and applications still use the current version."
+                        + previous.map(RotationResource::needs).orElse("") + grants
+                        + " When it is ready, complete the rotation (craton-admin key rotation complete)."
+                : " is now current." + previous.map(RotationResource::fate).orElse("") + grants;
+        return result(call, after, "Version " + newest.number() + name + fate + warning);
+    }
+
+    /** What the successor of this version must get before it can replace it. */
+    private static String needs(Key.Version current) {
+        return (current.certificates().isEmpty() ? "" : " It needs a certificate.")
+                + (TokenObject.of(current.main()).isTrusted() ? " The security officer must mark it as trusted." : "");
+    }
+
+    private static String fate(Key.Version previous) {
+        return " Version " + previous.number()
+                + activeUntil(previous)
+                        .map(it -> " stays active until " + it)
+                        .orElse(" is " + previous.state().word())
+                + ".";
+    }
+
+    private static Rotations.Result result(KeyCall<?> call, Key after, String words) {
+        Key.Version newest = after.versions().getLast();
+        return new Rotations.Result(
+                call.keys().slot().value(),
+                KeyWords.handle(newest.handle()),
+                newest.number(),
+                KeyWords.word(newest.stage()),
+                words);
     }
 }

@@ -10,6 +10,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
@@ -85,10 +86,10 @@ public final class UsageResource {
                     keys.add(new UsageView.BusyKey(
                             slot,
                             usage.token(),
-                            KeyEntry.handle(key.key()),
+                            KeyWords.handle(key.key()),
                             key.label().orElse(null),
                             key.uses(),
-                            KeyEntry.time(key.last()),
+                            KeyRecords.time(key.last()),
                             key.last().user().name()));
                 }
                 usage.users().forEach(user -> users.merge(user.user(), user.uses(), Long::sum));

@@ -197,7 +197,10 @@ public final class ApprovalGate {
         return route.describe(call).then(summary -> {
             ChangeText now =
                     RequestText.of(route, call.parameters(), call.request()).with(summary);
-            return now.joined().equals(stored.request().text())
+            ChangeText approved = ChangeText.parse(stored.request().text());
+            return now.request().equals(approved.request())
+                            && now.basis().equals(approved.basis())
+                            && (summary.mayBeReworded() || now.description().equals(approved.description()))
                     ? RouteResult.of(summary)
                     : RouteResult.refused(
                             ProblemKind.CONFLICT,

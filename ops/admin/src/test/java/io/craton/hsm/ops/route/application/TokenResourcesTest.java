@@ -8,6 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.Deletion;
+import io.craton.hsm.ops.api.key.GenerateRequest;
+import io.craton.hsm.ops.api.key.Generated;
+import io.craton.hsm.ops.api.key.KeyChanged;
+import io.craton.hsm.ops.api.key.ObjectList;
+import io.craton.hsm.ops.api.key.ObjectSearch;
+import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.Route;
@@ -21,13 +28,7 @@ import io.craton.hsm.ops.route.application.ApplicationResource.SessionPageReques
 import io.craton.hsm.ops.route.application.ApplicationResource.Sessions;
 import io.craton.hsm.ops.route.application.TokenSessionResource.OpenRequest;
 import io.craton.hsm.ops.route.application.TokenSessionResource.Opened;
-import io.craton.hsm.ops.route.key.KeyResource;
-import io.craton.hsm.ops.route.key.KeyResource.Generated;
-import io.craton.hsm.ops.route.key.KeyResource.KeyRequest;
-import io.craton.hsm.ops.route.key.ObjectResource;
-import io.craton.hsm.ops.route.key.ObjectResource.Objects;
-import io.craton.hsm.ops.route.key.ObjectResource.Search;
-import io.craton.hsm.ops.route.key.ObjectView;
+import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.RecoveryResource.BlankRequest;
 import io.craton.hsm.ops.route.token.RecoveryResource.UnlockRequest;
@@ -48,14 +49,14 @@ class TokenResourcesTest {
     private static final String USER_PIN = "user-1";
     private static final String SESSIONS = "/api/v1/token-sessions/{token-session}";
 
+    private int made;
     private final Fixture fixture = new Fixture();
     private final List<Route<?, ?>> routes = Stream.of(
                     new SlotResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
                     new ApplicationResource(fixture).routes(),
                     new TokenSessionResource(fixture, fixture.sessions).routes(),
-                    new ObjectResource(fixture, fixture.sessions).routes(),
-                    new KeyResource(fixture, fixture.sessions).routes())
+                    KeyRoutes.all(fixture, fixture.sessions, false))
             .flatMap(List::stream)
             .toList();
 
@@ -160,7 +161,7 @@ class TokenResourcesTest {
     void opensATokenSessionForItsOwnerOnly() {
         String session = open(USER_PIN);
         assertRefused(open(pin("wrong")), 422, "PIN_INCORRECT");
-        value(search(session, null, null, null), Objects.class);
+        value(search(session, null, null, null), ObjectList.class);
         fixture.operator = "bob";
         assertRefused(search(session, null, null, null), 404, null);
         fixture.operator = "anne";
@@ -183,7 +184,7 @@ class TokenResourcesTest {
     void endsSessionsThatAreNotUsed() {
         String session = open(USER_PIN);
         fixture.sessions.closeExpired(System.nanoTime() + TokenSessions.IDLE.toNanos() / 2);
-        value(search(session, null, null, null), Objects.class);
+        value(search(session, null, null, null), ObjectList.class);
         fixture.sessions.closeExpired(System.nanoTime() + TokenSessions.IDLE.toNanos() + 1);
         assertRefused(search(session, null, null, null), 404, null);
         assertThat(fixture.node.sessions()).isZero();
@@ -206,7 +207,7 @@ class TokenResourcesTest {
         assertRefused(make(session, "aes", "xyz", null, null), 400, null);
         assertRefused(make(session, "aes", null, 129, null), 400, null);
         assertRefused(make(session, "aes", null, -8, null), 400, null);
-        assertThat(value(search(session, null, null, null), Objects.class).objects())
+        assertThat(value(search(session, null, null, null), ObjectList.class).objects())
                 .filteredOn(key -> !"public-key".equals(key.objectClass()))
                 .hasSize(4)
                 .allMatch(ObjectView::sensitive);
@@ -227,7 +228,7 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 SESSIONS + "/keys",
-                new KeyRequest(type, type, null, null, null, null, parameters, null),
+                new GenerateRequest(type, type, null, null, null, null, parameters, null, null, null),
                 "token-session",
                 session);
     }
@@ -244,12 +245,12 @@ class TokenResourcesTest {
         for (int i = 0; i < 3; i++) {
             value(make(session, "ec", null, null, null), Generated.class);
         }
-        Objects first = value(search(session, null, 4, null), Objects.class);
-        Objects second = value(search(session, first.next(), 4, null), Objects.class);
+        ObjectList first = value(search(session, null, 4, null), ObjectList.class);
+        ObjectList second = value(search(session, first.next(), 4, null), ObjectList.class);
         assertThat(first.objects()).hasSize(4);
         assertThat(second.objects()).hasSize(2);
         assertThat(second.next()).isNull();
-        assertThat(value(search(session, null, null, "no such label"), Objects.class)
+        assertThat(value(search(session, null, null, "no such label"), ObjectList.class)
                         .objects())
                 .isEmpty();
         assertRefused(search(session, "!", null, null), 400, null);
@@ -259,17 +260,29 @@ class TokenResourcesTest {
 
         String object = first.objects().getFirst().object();
         String path = SESSIONS + "/objects/{object}";
-        assertThat(value(call("GET", path, new Nothing(), "token-session", session, "object", object), ObjectView.class)
+        assertThat(value(
+                                call(
+                                        "GET",
+                                        path,
+                                        new io.craton.hsm.ops.api.Nothing(),
+                                        "token-session",
+                                        session,
+                                        "object",
+                                        object),
+                                ObjectView.class)
                         .attributes())
                 .isNotEmpty();
         value(
-                call("DELETE", path, new ObjectResource.Destruction(null), "token-session", session, "object", object),
-                Done.class);
+                call("DELETE", path, new Deletion.DestroyObjects(null), "token-session", session, "object", object),
+                KeyChanged.class);
         assertRefused(
-                call("DELETE", path, new ObjectResource.Destruction(null), "token-session", session, "object", object),
+                call("DELETE", path, new Deletion.DestroyObjects(null), "token-session", session, "object", object),
                 404,
                 "OBJECT_HANDLE_INVALID");
-        assertRefused(call("GET", path, new Nothing(), "token-session", session, "object", "0"), 404, null);
+        assertRefused(
+                call("GET", path, new io.craton.hsm.ops.api.Nothing(), "token-session", session, "object", "0"),
+                404,
+                null);
     }
 
     @Test
@@ -336,7 +349,7 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 SESSIONS + "/keys",
-                new KeyRequest(type, "a label", id, bits, curve, null, null, null),
+                new GenerateRequest(type, "key " + ++made, id, bits, curve, null, null, null, null, null),
                 "token-session",
                 session);
     }
@@ -346,7 +359,7 @@ class TokenResourcesTest {
         return call(
                 "GET",
                 SESSIONS + "/objects",
-                new Search(label, null, null, null, null, cursor, limit),
+                new ObjectSearch(label, null, null, null, null, cursor, limit),
                 "token-session",
                 session);
     }

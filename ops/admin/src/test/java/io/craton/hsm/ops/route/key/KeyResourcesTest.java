@@ -7,6 +7,8 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -14,6 +16,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -92,10 +95,16 @@ class KeyResourcesTest {
 
     @Test
     void listsEachPairOnceEvenIfLabelsAndIdsRepeat() {
-        for (int i = 0; i < 2; i++) {
-            KeyFixture.done(
-                    keys.call(AdminOperation.KEY_GENERATE, "", Map.of("type", "ed25519", "label", "same", "id", "01")));
-        }
+        KeySpec spec = KeySpec.named("ed25519");
+        KeyProperties same = KeyProperties.DEFAULT.withId(Octets.ofHex("01"));
+        keys.as(
+                "web",
+                2,
+                session -> new HsmRequest.GenerateKeyPair(
+                        session,
+                        spec.mechanism(),
+                        Template.of(spec.template("same", same, ObjectClass.PUBLIC_KEY)),
+                        Template.of(spec.template("same", same, ObjectClass.PRIVATE_KEY))));
 
         JsonNode list = keys.list(Map.of());
 
@@ -221,7 +230,7 @@ class KeyResourcesTest {
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .build();
-        keys.as("loader", TokenAccess.MAX_OBJECTS, session -> new HsmRequest.CreateObject(session, Template.of(data)));
+        keys.as("loader", KeyService.MAX_LISTED, session -> new HsmRequest.CreateObject(session, Template.of(data)));
         assertThat(keys.list(Map.of()).path("truncated").asBoolean()).isFalse();
         keys.generate("aes", "newest");
 

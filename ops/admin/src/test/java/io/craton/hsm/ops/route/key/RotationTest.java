@@ -33,6 +33,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
+import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.audit.AuditedHsm;
 import io.craton.hsm.ops.audit.KeyUses;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -336,9 +337,9 @@ class RotationTest {
                         session, Mechanism.HSS_KEY_PAIR_GEN, Template.of(common), Template.of(scheme))))
                 .privateKey();
 
-        ObjectHandle second = handle(rotate(KeyEntry.handle(first), Map.of()));
+        ObjectHandle second = handle(rotate(KeyWords.handle(first), Map.of()));
 
-        assertThat(KeyLimits.of(attributes(KeyEntry.handle(second))).oneTimeKeys())
+        assertThat(KeyLimits.of(attributes(KeyWords.handle(second))).oneTimeKeys())
                 .isEqualTo(32);
         OperationSpec use = new OperationSpec(Mechanism.HSS, MechanismParameters.None.NONE, second);
         assertThat(keys.ask(session -> new HsmRequest.Sign(session, use, Input.of(new byte[8])))
@@ -381,7 +382,7 @@ class RotationTest {
         ObjectHandle copy =
                 value(keys.ask(session -> new HsmRequest.CopyObject(session, handle(original), Template.of(label))));
 
-        rotate(KeyEntry.handle(copy), Map.of("overlap", "0"));
+        rotate(KeyWords.handle(copy), Map.of("overlap", "0"));
 
         assertThat(mac(original)).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
     }
@@ -477,7 +478,7 @@ class RotationTest {
                 .put(AttributeType.LABEL, text(label))
                 .put(AttributeType.VALUE_LEN, 32)
                 .build();
-        return KeyEntry.handle(value(keys.ask(
+        return KeyWords.handle(value(keys.ask(
                 session -> new HsmRequest.GenerateKey(session, Mechanism.GENERIC_SECRET_KEY_GEN, Template.of(key)))));
     }
 

@@ -23,10 +23,11 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.formats.statement.TransferFile;
+import io.craton.hsm.keys.NewObjects;
+import io.craton.hsm.keys.transfer.TransferredObjects;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.AttestationFixture;
 import io.craton.hsm.ops.route.KeyFixture;
-import io.craton.hsm.ops.route.transfer.TransferredObjects;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -217,7 +218,13 @@ public class TransferTest {
         return done(token.call(
                         AdminOperation.KEY_GENERATE,
                         "",
-                        Map.of("type", type, "label", "moving", "id", NewKeys.randomId(), "extractable", true)))
+                        Map.of(
+                                "type",
+                                type,
+                                "label",
+                                "moving-" + NewObjects.randomId().toHex(),
+                                "extractable",
+                                true)))
                 .path("key")
                 .asText();
     }

@@ -18,6 +18,8 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.ops.api.key.GenerateRequest;
+import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.OperatorApplication;
@@ -28,8 +30,7 @@ import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.application.TokenSessionResource;
 import io.craton.hsm.ops.route.application.TokenSessionResource.OpenRequest;
 import io.craton.hsm.ops.route.application.TokenSessionResource.Opened;
-import io.craton.hsm.ops.route.key.KeyResource;
-import io.craton.hsm.ops.route.key.KeyResource.Generated;
+import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.TokenResource.CreateRequest;
 import io.craton.hsm.ops.route.token.TokenResource.ForceInitRequest;
 import io.craton.hsm.ops.route.token.TokenResource.PinPolicyRequest;
@@ -57,7 +58,7 @@ class TokenManagementTest {
                     new TokenResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
                     new TokenSessionResource(fixture, fixture.sessions).routes(),
-                    new KeyResource(fixture, fixture.sessions).routes())
+                    KeyRoutes.all(fixture, fixture.sessions, false))
             .flatMap(List::stream)
             .toList();
 
@@ -233,7 +234,7 @@ class TokenManagementTest {
         value(
                 call(
                         AdminOperation.KEY_GENERATE,
-                        new KeyResource.KeyRequest(type, type, null, null, null, null, null, null),
+                        new GenerateRequest(type, type, null, null, null, null, null, null, null, null),
                         "token-session",
                         session),
                 Generated.class);

@@ -1,0 +1,149 @@
+package io.craton.hsm.ops.route.key;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.formats.statement.AttestationKeys;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.attest.AttestationService;
+import io.craton.hsm.keys.certificate.CertificateText;
+import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.key.Certificates;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.ServingNode;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Objects;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+
+/** Shows, certifies and replaces the cluster's attestation key. */
+public final class AttestationKeyResource {
+    /** @param subject a distinguished name; default: {@code CN=CLUSTER attestation} */
+    record CsrRequest(@Nullable String subject) implements OnRecord {}
+
+    /**
+     * Has either a chain, or asks for a self-signed certificate.
+     *
+     * @param chain PEM: the certificate of the attestation key, followed by its CAs up to the root
+     */
+    record CertifyRequest(
+            @Digested @Nullable String chain, @Nullable Boolean selfSigned) implements OnRecord {}
+
+    /**
+     * @param active the key that signs statements; absent until one is certified
+     * @param pending the fingerprint of the key that waits for its certificate, if any
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Status(@Nullable Active active, @Nullable String pending) {}
+
+    /**
+     * @param fingerprint the SHA-256 of the public key
+     * @param expires when the first certificate of the chain expires, in ISO 8601
+     * @param root PEM of the certificate that verifiers trust
+     */
+    record Active(
+            String fingerprint,
+            String subject,
+            String issuer,
+            String expires,
+            boolean expired,
+            String chain,
+            String root) {}
+
+    private final NodeAccess node;
+
+    AttestationKeyResource(NodeAccess node) {
+        this.node = node;
+    }
+
+    List<Route<?, ?>> routes() {
+        return List.of(
+                Route.of(
+                        new Endpoint<>(AdminOperation.ATTESTATION_KEY_SHOW, Nothing.class, Status.class),
+                        _ -> status(service(node))),
+                Route.of(
+                                new Endpoint<>(
+                                        AdminOperation.ATTESTATION_KEY_CSR, CsrRequest.class, Certificates.Csr.class),
+                                call -> csr(call.request().subject()))
+                        .describedAs(_ -> "Sign a certificate request for the next attestation key"),
+                Route.of(
+                                new Endpoint<>(
+                                        AdminOperation.ATTESTATION_KEY_CERTIFY, CertifyRequest.class, Status.class),
+                                call -> certify(chain(call.request())))
+                        .describedAs(call -> describe(chain(call.request()))));
+    }
+
+    public static AttestationService service(NodeAccess node) {
+        return node.attestation().orElseThrow(ServingNode::starting);
+    }
+
+    private static Status status(AttestationService service) {
+        AttestationKeys keys = service.keys();
+        List<X509Certificate> chain = CertificatesPem.read(keys.chain());
+        return new Status(
+                keys.active()
+                        .map(key -> new Active(
+                                key.fingerprint(),
+                                chain.getFirst().getSubjectX500Principal().getName(),
+                                chain.getFirst().getIssuerX500Principal().getName(),
+                                AttestationService.expiry(chain).toString(),
+                                service.now().isAfter(AttestationService.expiry(chain)),
+                                keys.chain(),
+                                CertificatesPem.write(List.of(chain.getLast()))))
+                        .orElse(null),
+                keys.pending().map(AttestationKeys.Key::fingerprint).orElse(null));
+    }
+
+    private Certificates.Csr csr(@Nullable String subject) {
+        AttestationService service = service(node);
+        return new Certificates.Csr(
+                service.request(subject == null ? defaultSubject(service) : CertificateText.subject(subject)));
+    }
+
+    private static X500Principal defaultSubject(AttestationService service) {
+        return CertificateText.subject("CN=" + Rdn.escapeValue(service.cluster()) + " attestation");
+    }
+
+    /** Empty for a self-signed certificate. */
+    private static List<X509Certificate> chain(CertifyRequest request) {
+        String pem = Objects.requireNonNullElse(request.chain(), "");
+        if (pem.isEmpty() != KeyCall.isSet(request.selfSigned())) {
+            throw Refusal.malformed("Specify either a chain or selfSigned.");
+        }
+        return CertificateText.certificates(pem, "The chain");
+    }
+
+    private Status certify(List<X509Certificate> chain) {
+        AttestationService service = service(node);
+        if (chain.isEmpty()) {
+            service.selfSign(defaultSubject(service));
+        } else {
+            service.certify(chain);
+        }
+        return status(service);
+    }
+
+    private String describe(List<X509Certificate> chain) {
+        AttestationService service = service(node);
+        String words = chain.isEmpty()
+                ? "Sign statements with a new, self-signed attestation key"
+                : "Sign statements with the attestation key "
+                        + service.check(chain).fingerprint() + " as "
+                        + KeyWords.quote(
+                                chain.getFirst().getSubjectX500Principal().getName()) + " under the CA "
+                        + KeyWords.quote(
+                                chain.getLast().getSubjectX500Principal().getName());
+        return words
+                + service.keys()
+                        .active()
+                        .map(key -> ", instead of " + key.fingerprint())
+                        .orElse("");
+    }
+}

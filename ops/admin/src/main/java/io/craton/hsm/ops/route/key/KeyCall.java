@@ -1,0 +1,67 @@
+package io.craton.hsm.ops.route.key;
+
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.token.TokenWords;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A call to a key route, with the caller's key service for the token that it names. */
+record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
+    Q request() {
+        return api.request();
+    }
+
+    KeySelector selector() {
+        return KeySelector.parse(api.parameter("key"));
+    }
+
+    /** The key that the path names. */
+    Key key() {
+        return keys.find(selector());
+    }
+
+    AdminService admin() {
+        return node.admin().orElseThrow(ServingNode::starting);
+    }
+
+    /** The summary for approvers, given the name of the token. It holds only for the token that is in the slot now. */
+    ChangeSummary summary(UnaryOperator<String> words) {
+        return TokenWords.describe(node, keys.slot(), api, token -> words.apply(token.name()))
+                .orThrow();
+    }
+
+    /** The daily uses and recent users of each part of a version. */
+    List<KeyHistory> histories(Key.Version version) {
+        return Refusal.valueOf(admin().keyStatistics().of(keys.slot(), version.handles(), true, api.deadlineNanos()))
+                .values()
+                .stream()
+                .map(KeyStatistics::history)
+                .toList();
+    }
+
+    /** The applications whose grants allow them to use a key; empty while the node starts. */
+    Optional<List<String>> permitted(Attributes key) {
+        return node.applications()
+                .map(registry -> registry.permitted(keys.slot(), key).stream()
+                        .map(RegisteredApplication::name)
+                        .toList());
+    }
+
+    static boolean isSet(@Nullable Boolean flag) {
+        return Boolean.TRUE.equals(flag);
+    }
+}

@@ -1,0 +1,130 @@
+package io.craton.hsm.ops.route.key;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.usage.KeyHistory;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UsageLimits;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.KeyStateView;
+import io.craton.hsm.ops.api.key.ObjectView;
+import io.craton.hsm.ops.route.Periods;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Turns keys and objects into the records of the API. */
+final class KeyRecords {
+    private KeyRecords() {}
+
+    /** @param isApprovedMode whether the cluster refuses keys that were made in standard mode */
+    static KeyEntry entry(KeyService keys, Key key, Key.Version version, boolean isApprovedMode) {
+        KeyDescription facts = new KeyDescription(version);
+        Optional<UserAndTime> created = version.totals().created();
+        Optional<UseCount> used = version.totals().used();
+        return new KeyEntry(
+                KeyWords.handle(version.handle()),
+                facts.kind(),
+                key.name(),
+                version.number(),
+                version.label(),
+                version.id().toHex(),
+                facts.type().map(KeyWords::word).orElse(null),
+                facts.algorithm(),
+                facts.usages(),
+                facts.main().isKey() ? version.state().word() : "",
+                unusable(keys, facts, isApprovedMode).orElse(null),
+                facts.validFrom().map(LocalDate::toString).orElse(null),
+                facts.validUntil().map(LocalDate::toString).orElse(null),
+                key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
+                version.certificates().size(),
+                created.map(KeyRecords::time).orElse(null),
+                created.map(it -> it.user().name()).orElse(null),
+                used.map(it -> time(it.last())).orElse(null),
+                used.map(it -> it.last().user().name()).orElse(null),
+                used.map(UseCount::uses).orElse(0L));
+    }
+
+    private static Optional<String> unusable(KeyService keys, KeyDescription facts, boolean isApprovedMode) {
+        if (isApprovedMode && !facts.isApproved()) {
+            return Optional.of("not-approved");
+        }
+        return facts.main().isKey() && facts.main().usages().isEmpty()
+                ? Optional.of("no-usage")
+                : keys.limits().stop(facts.version()).map(KeyWords::word);
+    }
+
+    /** To the second, so that the texts sort like the times. */
+    static String time(UserAndTime it) {
+        return Periods.time(it.atMillis());
+    }
+
+    static ObjectView brief(TokenObject object) {
+        return view(object, null);
+    }
+
+    static ObjectView whole(TokenObject object) {
+        return view(
+                object,
+                object.attributesAsText().entrySet().stream()
+                        .map(it -> new ObjectView.Attribute(it.getKey(), it.getValue()))
+                        .toList());
+    }
+
+    private static ObjectView view(TokenObject object, @Nullable List<ObjectView.Attribute> all) {
+        return new ObjectView(
+                KeyWords.handle(object.handle()),
+                object.attributes().objectClass().map(KeyWords::word).orElse(null),
+                object.label(),
+                object.id().map(Octets::toHex).orElse(null),
+                object.attributes().keyType().map(KeyWords::word).orElse(null),
+                object.bits().orElse(null),
+                object.isPrivate(),
+                object.isSensitive(),
+                object.isExtractable(),
+                object.usages(),
+                all);
+    }
+
+    static String partsInWords(List<TokenObject> objects) {
+        return KeyWords.list(objects.stream().map(TokenObject::inWords).toList());
+    }
+
+    static KeyStateView state(ObjectHandle key, KeyStatus status, long nowMillis) {
+        Optional<StateChange> last = status.record().last();
+        Optional<StateChange> end = status.record().scheduledEnd();
+        return new KeyStateView(
+                KeyWords.handle(key),
+                status.stateAt(nowMillis).word(),
+                last.map(it -> it.to().word()).orElse(null),
+                last.map(it -> time(it.by())).orElse(null),
+                last.map(it -> it.by().user().name()).orElse(null),
+                last.map(StateChange::reason).orElse(null),
+                end.map(it -> time(it.by())).orElse(null),
+                end.map(StateChange::reason).orElse(null));
+    }
+
+    /** Who has used a version, the most recent first. */
+    static List<UseCount> users(List<KeyHistory> histories) {
+        Map<KeyUser, UseCount> users = new TreeMap<>();
+        histories.forEach(history ->
+                history.users().forEach(count -> users.merge(count.last().user(), count, UseCount::plus)));
+        return users.values().stream()
+                .sorted(Comparator.comparingLong(count -> -count.last().atMillis()))
+                .limit(UsageLimits.MAX_USERS_OF_KEY)
+                .toList();
+    }
+}

@@ -1,0 +1,107 @@
+package io.craton.hsm.ops.route.key;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.TokenSession;
+import io.craton.hsm.ops.route.TokenSessions;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Builds the routes for keys. They only translate: the {@link KeyService} decides. */
+public final class KeyRoutes {
+    /**
+     * A change that has been checked but not made.
+     *
+     * @param words for approvers, given the name of the token
+     * @param basis what else an approval depends on
+     */
+    record Plan<R>(UnaryOperator<String> words, Object basis, Supplier<R> action) {
+        /** A name can come to mean another key, so an approval holds for the object. */
+        static <R> Plan<R> of(Key key, String words, Supplier<R> action) {
+            return new Plan<>(token -> words + " in " + token, key.selected(), action);
+        }
+    }
+
+    private final NodeAccess node;
+    private final TokenSessions sessions;
+
+    KeyRoutes(NodeAccess node, TokenSessions sessions) {
+        this.node = node;
+        this.sessions = sessions;
+    }
+
+    /** All routes for keys and objects. */
+    public static List<Route<?, ?>> all(NodeAccess node, TokenSessions sessions, boolean isApprovedMode) {
+        KeyRoutes routes = new KeyRoutes(node, sessions);
+        return Stream.of(
+                        new ObjectResource(routes).routes(),
+                        new KeyResource(routes).routes(),
+                        new KeyLimitResource(routes).routes(),
+                        new StatefulSigningResource(routes).routes(),
+                        new KeyDetailResource(routes, isApprovedMode).routes(),
+                        new KeyFileResource(routes).routes(),
+                        new KeyStateResource(routes).routes(),
+                        new RotationResource(routes).routes(),
+                        new MigrationResource(routes).routes(),
+                        new KeyCertificateResource(routes).routes(),
+                        new AttestationKeyResource(node).routes(),
+                        new StatementResource(routes).routes(),
+                        new TransferResource(routes).routes())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    NodeAccess node() {
+        return node;
+    }
+
+    /** A route that needs no approval. */
+    <Q extends Record, R extends Record> Route<Q, R> direct(Endpoint<Q, R> endpoint, Function<KeyCall<Q>, R> handler) {
+        return Route.of(endpoint, call -> handler.apply(open(call)));
+    }
+
+    /** A route whose plan is shown to approvers if it needs any. */
+    <Q extends Record, R extends Record> Route<Q, R> planned(
+            Endpoint<Q, R> endpoint, Function<KeyCall<Q>, Plan<R>> planner) {
+        return direct(endpoint, call -> planner.apply(call).action().get()).summarizedBy(api -> {
+            KeyCall<Q> call = open(api);
+            Plan<R> plan = planner.apply(call);
+            return call.summary(plan.words()).basedOn(plan.basis());
+        });
+    }
+
+    /** Reaches the token through the caller's token session, or without a session if the route names a slot. */
+    <Q> KeyCall<Q> open(ApiCall<Q> call) {
+        if (!call.parameters().containsKey(AdminOperation.TOKEN_SESSION)) {
+            return new KeyCall<>(call, node, OperatorApplication.keys(node, call, slot(call)));
+        }
+        return new KeyCall<>(call, node, session(call).keys(node, call));
+    }
+
+    TokenSession session(ApiCall<?> call) {
+        return sessions.find(
+                        call.parameter(AdminOperation.TOKEN_SESSION),
+                        call.caller().id())
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_FOUND,
+                        "There is no such token session on this node, or it belongs to another operator."));
+    }
+
+    static SlotId slot(ApiCall<?> call) {
+        return Parameters.slot(call.parameter("slot"))
+                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, "There is no such slot."));
+    }
+}

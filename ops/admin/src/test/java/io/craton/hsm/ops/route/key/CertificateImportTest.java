@@ -1,0 +1,197 @@
+package io.craton.hsm.ops.route.key;
+
+import static io.craton.hsm.ops.route.KeyFixture.done;
+import static io.craton.hsm.ops.route.KeyFixture.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Shell;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Certificates find their keys, and replace the old ones, in whatever order they arrive. */
+@Tag("full")
+class CertificateImportTest {
+    /** {@code certificate NAME ISSUER [options]} writes NAME.key, unless it exists, and NAME.pem. */
+    private static final String FUNCTION = """
+            certificate() {
+                issuer="-CA $2.pem -CAkey $2.key"; [ $2 != - ] || issuer=
+                [ -e $1.key ] || openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:${CURVE:-P-256} -out $1.key
+                openssl req -x509 -key $1.key -subj /CN=${SUBJECT:-$1} $issuer -out $1.pem "${@:3}"
+            }
+            """;
+
+    private final KeyFixture keys = new KeyFixture();
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private Path directory;
+
+    @AfterEach
+    void close() {
+        keys.close();
+    }
+
+    @Test
+    void replacesTheCertificateOfAKeyWithARenewedOne() {
+        store(run("certificate ca -; certificate leaf ca -set_serial 1; cat leaf.key leaf.pem"), "web");
+        String renewed = run("certificate leaf ca -set_serial 2; cat leaf.pem");
+
+        assertThat(done(keys.call(AdminOperation.KEY_IMPORT_CHECK, "", Map.of("pem", renewed)))
+                        .path("words")
+                        .asText())
+                .contains("replace the certificate of the key \"web\"");
+        assertThat(serials("web")).containsExactly("1");
+        assertThat(store(renewed).path("words").asText()).contains("Replaced the certificate", "token \"demo\"");
+        assertThat(serials("web")).containsExactly("2");
+        assertHasOneName("web");
+        assertThat(store(renewed).path("objects")).isEmpty();
+
+        store(run("certificate leaf ca -set_serial 3; cat leaf.key leaf.pem"), "web");
+        assertThat(serials("web")).containsExactly("3");
+    }
+
+    @Test
+    void replacesTheCertificateWithASelfSignedOne() {
+        keys.generate("ec", "web");
+        done(keys.call(AdminOperation.KEY_SELF_SIGN, "web", Map.of("subject", "CN=old")));
+
+        JsonNode made = done(keys.call(AdminOperation.KEY_SELF_SIGN, "web", Map.of("subject", "CN=new")));
+
+        JsonNode certificates = keys.show("web").path("certificates");
+        assertThat(certificates.findValuesAsText("subject")).containsExactly("CN=new");
+        assertThat(certificates.at("/0/object")).isEqualTo(made.path("object"));
+    }
+
+    @Test
+    void findsTheKeyOfAChainThatListsTheRootFirst() {
+        store(run("certificate root -; certificate issuing root; certificate leaf issuing; cat leaf.key"), "web");
+
+        store(run("cat root.pem issuing.pem leaf.pem"));
+
+        assertHasOneName("web");
+        assertThat(labels()).containsExactly("CN=issuing", "CN=root", "web");
+    }
+
+    @Test
+    void givesTheLabelToTheEndOfAChain() {
+        store(run("certificate root -; certificate leaf root; cat root.pem leaf.pem"), "web");
+
+        assertThat(keys.show("web").at("/certificates/0/subject").asText()).isEqualTo("CN=leaf");
+        store(run("cat leaf.key"), "web");
+        assertHasOneName("web");
+    }
+
+    @Test
+    void namesACertificateAfterAKeyThatArrivesLater() {
+        store(run("certificate root -; certificate leaf root; cat root.pem leaf.pem"));
+
+        store(run("cat leaf.key"), "web");
+
+        assertHasOneName("web");
+        assertThat(labels()).containsExactly("CN=root", "web");
+    }
+
+    @Test
+    void doesNotNameTheCertificateOfAnApplicationAfterAKey() {
+        ParsedCertificate planted = ParsedCertificate.parse(
+                        Octets.wrap(PemText.read("CERTIFICATE", run("certificate leaf -; cat leaf.pem"))
+                                .orElseThrow()))
+                .orElseThrow();
+        keys.as(
+                "tenant",
+                1,
+                session -> new HsmRequest.CreateObject(session, planted.template("planted", Octets.ofHex("01"))));
+
+        store(run("cat leaf.key"), "web");
+
+        assertThat(done(keys.call(AdminOperation.OBJECT_LIST, "", Map.of("label", "web")))
+                        .findValuesAsText("objectClass"))
+                .containsExactly("private-key", "public-key");
+    }
+
+    @Test
+    void leavesTheCertificateOfACaInTheSameTokenAlone() {
+        String chain = run("certificate ca - -set_serial 1; certificate leaf ca; cat leaf.pem ca.pem");
+        store(run("certificate ca - -set_serial 2; cat ca.key ca.pem"), "ca");
+        store(run("cat leaf.key"), "web");
+
+        store(chain);
+
+        assertThat(serials("ca")).contains("2");
+        assertHasOneName("web");
+    }
+
+    /** Java cannot verify signatures on the second curve. */
+    @ParameterizedTest
+    @ValueSource(strings = {"P-256", "brainpoolP256r1"})
+    void exportsTheIssuerThatSignedWhenTwoCasShareAName(String curve) {
+        String all = "export CURVE=" + curve + "; for ca in first right last; do SUBJECT=CA certificate $ca -; done;"
+                + " certificate leaf right; cat leaf.key first.pem right.pem leaf.pem last.pem";
+        store(run(all), "web");
+
+        JsonNode chain =
+                done(keys.call(AdminOperation.KEY_EXPORT, "web", Map.of("format", "pem", "certificatesOnly", "true")));
+
+        assertThat(Base64.getDecoder().decode(chain.path("file").asText()))
+                .asString()
+                .isEqualTo(run("cat leaf.pem right.pem"));
+    }
+
+    @Test
+    void refusesAFileWhoseLabelOrIdIsTakenAndImportsNothingOfIt() {
+        done(keys.call(AdminOperation.KEY_GENERATE, "", Map.of("type", "aes", "label", "web", "id", "c0ffee")));
+        String pem = run("certificate ca -; certificate leaf ca; cat leaf.key leaf.pem ca.pem");
+
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT_CHECK, "", Map.of("pem", pem, "label", "web"))))
+                .contains("already has a key named \"web\"", "key rotate");
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", pem, "label", "x", "id", "c0ffee"))))
+                .contains("already has a key with this ID");
+        assertThat(refusal(
+                        keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", run("cat leaf.pem"), "label", "web"))))
+                .contains("already has a key named");
+        assertThat(labels()).containsExactly("web");
+    }
+
+    /** The private key, its public key and one certificate have the same label and ID. */
+    private void assertHasOneName(String label) {
+        JsonNode shown = keys.show(label);
+        assertThat(shown.path("objects").findValuesAsText("label")).containsExactly(label, label, label);
+        assertThat(shown.path("objects").findValuesAsText("id"))
+                .containsOnly(shown.at("/key/id").asText());
+    }
+
+    private List<String> serials(String label) {
+        return keys.show(label).path("certificates").findValuesAsText("serial");
+    }
+
+    private List<String> labels() {
+        return keys.list(Map.of()).findValuesAsText("label");
+    }
+
+    private JsonNode store(String pem) {
+        return done(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", pem)));
+    }
+
+    private void store(String pem, String label) {
+        done(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", pem, "label", label)));
+    }
+
+    private String run(String script) {
+        return Shell.run(Map.of(), "bash", "-ec", "cd '" + directory + "'\n" + FUNCTION + script);
+    }
+}

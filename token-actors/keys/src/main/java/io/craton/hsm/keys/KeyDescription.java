@@ -1,0 +1,110 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.stateful.StatefulScheme;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The facts about one version of a key that follow from the attributes of its parts. */
+public record KeyDescription(Key.Version version) {
+    private static final List<AttributeType> RECOVERS_DATA =
+            List.of(AttributeType.DECRYPT, AttributeType.UNWRAP, AttributeType.DECAPSULATE, AttributeType.DERIVE);
+
+    public TokenObject main() {
+        return TokenObject.of(version.main());
+    }
+
+    private Attributes attributes() {
+        return version.main().attributes();
+    }
+
+    /** {@code key-pair}, or the class of the main object. */
+    public String kind() {
+        return main().is(ObjectClass.PRIVATE_KEY)
+                        && version.first(ObjectClass.PUBLIC_KEY).isPresent()
+                ? "key-pair"
+                : attributes().objectClass().map(KeyWords::word).orElse("data");
+    }
+
+    public Optional<KeyType> type() {
+        return attributes().keyType();
+    }
+
+    /** For example {@code RSA 3072}; empty for an object that is not a key. */
+    public String algorithm() {
+        return KeySpec.describe(attributes());
+    }
+
+    /** What any of its parts may be used for. */
+    public List<String> usages() {
+        return KeyPurpose.USAGES.stream()
+                .filter(usage ->
+                        version.parts().stream().anyMatch(it -> it.attributes().flag(usage)))
+                .map(KeyWords::word)
+                .toList();
+    }
+
+    public Optional<LocalDate> validFrom() {
+        return KeyDates.date(attributes(), AttributeType.START_DATE);
+    }
+
+    public Optional<LocalDate> validUntil() {
+        return KeyDates.date(attributes(), AttributeType.END_DATE);
+    }
+
+    /** Whether approved mode lets it be used. */
+    public boolean isApproved() {
+        return !main().holdsKeyMaterial() || attributes().flag(AttributeType.VENDOR_FIPS_APPROVED);
+    }
+
+    /** Whether data may exist that only this version can decrypt, unwrap or derive. */
+    public boolean recoversData() {
+        return main().holdsKeyMaterial() && RECOVERS_DATA.stream().anyMatch(attributes()::flag);
+    }
+
+    /** Sentences on its origin, and on whether it can leave the token. */
+    public List<String> protection() {
+        Attributes key = attributes();
+        if (!main().holdsKeyMaterial()) {
+            return List.of(main().isPrivate() ? "Readable with the user PIN." : "Readable without a PIN.");
+        }
+        List<String> sentences = new ArrayList<>();
+        sentences.add(key.flag(AttributeType.LOCAL) ? "Generated in the HSM." : "Imported, unwrapped or derived.");
+        if (main().isExtractable()) {
+            sentences.add(
+                    main().isSensitive()
+                            ? "Can be exported, wrapped with another key."
+                            : "Can be exported in plain text.");
+        } else {
+            sentences.add(
+                    key.flag(AttributeType.NEVER_EXTRACTABLE) ? "Has never been exportable." : "Cannot be exported.");
+        }
+        StatefulScheme.of(key)
+                .ifPresent(scheme -> sentences.add(String.format(
+                        Locale.ROOT,
+                        "Stateful: can sign %,d times in total, and never after a restore or recovery.",
+                        scheme.signatures())));
+        if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
+            sentences.add("Needs the user PIN for each use.");
+        } else if (!main().isPrivate()) {
+            sentences.add("Can be used without a PIN.");
+        }
+        List<Mechanism> allowed = key.mechanisms(AttributeType.ALLOWED_MECHANISMS);
+        if (!allowed.isEmpty()) {
+            sentences.add("Limited to "
+                    + KeyWords.list(allowed.stream().map(Mechanism::name).toList()) + ".");
+        }
+        return sentences;
+    }
+}

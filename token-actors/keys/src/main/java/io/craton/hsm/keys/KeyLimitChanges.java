@@ -1,0 +1,119 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.limit.Limit;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.object.ObjectClass;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads and changes the usage limits of keys. The two keys of a pair each have their own. */
+public final class KeyLimitChanges {
+    /** Why limits stop a key. */
+    public enum Stop {
+        /** A limit is used up, for today or for good. */
+        EXHAUSTED,
+        /** The counts are unknown after a restore. */
+        BLOCKED
+    }
+
+    private final TokenAccess token;
+
+    KeyLimitChanges(TokenAccess token) {
+        this.token = token;
+    }
+
+    /** The exact counts. Nodes return the uses that they have reserved, which briefly slows down the key. */
+    public LimitStatus status(TokenObject key) {
+        if (!key.isKey() || key.handle().isSessionObject()) {
+            throw refused("Only keys that are stored in a token can have usage limits.");
+        }
+        return token.ask(new KeyRequest.ReadLimits(token.scope(), key.handle()));
+    }
+
+    /** Whether limits stop a use of the version now. Reads exact counts only if reserved uses decide that. */
+    public Optional<Stop> stop(Key.Version version) {
+        return version.parts().stream()
+                .flatMap(part -> part.limits().flatMap(known -> stop(part, known)).stream())
+                .findFirst();
+    }
+
+    private Optional<Stop> stop(Key.Part part, LimitStatus known) {
+        if (known.isBlocked()) {
+            return Optional.of(Stop.BLOCKED);
+        }
+        boolean isUncertain = !isUsedUp(part, known)
+                && known.limits().limits().stream().anyMatch(it -> known.reserved(it) > 0 && known.left(it) == 0);
+        return Optional.of(Stop.EXHAUSTED)
+                .filter(_ -> isUsedUp(part, isUncertain ? status(TokenObject.of(part)) : known));
+    }
+
+    /** A limit of zero forbids one operation on purpose, so it counts only if no other remains. */
+    private static boolean isUsedUp(Key.Part part, LimitStatus status) {
+        List<Limit> reached = status.limits().limits().stream()
+                .filter(limit -> status.used(limit) >= limit.max())
+                .toList();
+        boolean noneRemains = Stream.of(LimitedOperation.values())
+                .filter(operation -> operation.isPermittedBy(part.attributes()))
+                .allMatch(operation -> reached.stream().anyMatch(limit -> limit.operation() == operation));
+        return reached.stream().anyMatch(limit -> limit.max() > 0 || noneRemains)
+                || (status.limits().oneTimeKeys() > 0 && status.oneTimeKeysLeft() == 0);
+    }
+
+    /** Returns the present limits, or throws the refusal that {@link #apply} would throw. */
+    public LimitStatus check(TokenObject key, LimitChange change) {
+        LimitStatus status = status(key);
+        LimitedOperation operation = change.operation();
+        if (change instanceof LimitChange.RemoveLimits) {
+            if (change.applyTo(status.limits()).equals(status.limits())) {
+                throw refused("The key has no such limit.");
+            }
+            return status;
+        }
+        if (!key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
+            throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");
+        }
+        Optional<String> problem = change.problem(status);
+        if (problem.isPresent()) {
+            throw refused(problem.get());
+        }
+        return status;
+    }
+
+    /** Returns when the change applies on every node. */
+    public void apply(TokenObject key, LimitChange change) {
+        check(key, change);
+        try {
+            token.ask(new KeyRequest.Change(token.scope(), key.handle(), new KeyChange.SetLimits(change)));
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.ARGUMENTS_BAD)) {
+                throw refused("The key was used in the meantime, and counts never decrease. Give a higher count.");
+            }
+            throw refusal.is(Fault.DEVICE_MEMORY)
+                    ? refused("At most " + LimitLedger.MAX_KEYS + " keys of a token can have usage limits.")
+                    : refusal;
+        }
+    }
+
+    /**
+     * Whether the HSS and XMSS keys of the token may sign.
+     *
+     * @param change turns it on or off first
+     */
+    public boolean statefulSigning(Optional<Boolean> change) {
+        return token.ask(new KeyRequest.StatefulSigning(token.scope().slot(), change));
+    }
+
+    private static Refusal refused(String detail) {
+        return new Refusal(ProblemKind.REFUSED, detail);
+    }
+}

@@ -1,0 +1,81 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.secret.SecretStore;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.crypto.encoding.KeyTemplates;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The value of a private or secret key that a caller brings. Closing it wipes the value. Not thread-safe. */
+public final class KeyMaterial implements AutoCloseable {
+    /** They select the size of a generated key, and follow from the value of an imported one. */
+    private static final List<AttributeType> OF_GENERATION = List.of(
+            AttributeType.VALUE_LEN,
+            AttributeType.MODULUS_BITS,
+            AttributeType.PUBLIC_EXPONENT,
+            AttributeType.EC_PARAMS,
+            AttributeType.PARAMETER_SET);
+
+    private final Template key;
+
+    private KeyMaterial(Template key) {
+        this.key = key;
+    }
+
+    /** Takes ownership of the value. */
+    public static KeyMaterial ofSecretKey(KeyType type, Secret value) {
+        Attributes kind =
+                Attributes.builder().put(ObjectClass.SECRET_KEY).put(type).build();
+        return new KeyMaterial(Template.of(kind, Map.of(AttributeType.VALUE, value)));
+    }
+
+    /**
+     * Reads an unencrypted PKCS#8 key (RFC 5958), which the caller wipes.
+     *
+     * @throws Refusal if it is malformed or its algorithm is not supported
+     */
+    public static KeyMaterial ofPkcs8(byte[] encoded, SecretStore secrets) {
+        try {
+            return new KeyMaterial(KeyTemplates.privateKey("PRIVATE KEY", encoded, secrets));
+        } catch (Der.MalformedException e) {
+            throw Refusal.malformed("The key cannot be imported: " + e.getMessage() + ".");
+        }
+    }
+
+    public KeyType type() {
+        return key.attributes().keyType().orElseThrow();
+    }
+
+    /** The templates of the key and of its public key. They share the value with this object. */
+    List<Template> parts(TokenAccess token, Function<ObjectClass, Attributes> chosen) {
+        Template main = Template.of(with(key.attributes(), chosen), key.keyMaterial());
+        if (type().isSecret()) {
+            return List.of(main);
+        }
+        Octets info = new NewObjects(token)
+                .check(main)
+                .bytes(AttributeType.PUBLIC_KEY_INFO)
+                .orElseThrow();
+        return List.of(main, Template.of(with(NewObjects.publicKey(info), chosen)));
+    }
+
+    private static Attributes with(Attributes value, Function<ObjectClass, Attributes> chosen) {
+        Attributes.Builder all = chosen.apply(value.objectClass().orElseThrow()).toBuilder();
+        OF_GENERATION.forEach(all::remove);
+        return all.putAll(value).build();
+    }
+
+    @Override
+    public void close() {
+        key.close();
+    }
+}

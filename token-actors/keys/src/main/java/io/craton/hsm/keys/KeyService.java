@@ -1,0 +1,336 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.time.ClusterTime;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Manages the keys and secrets of one token for one principal. Every protocol other than PKCS#11 is an adapter over this
+ * class. It is a client of {@link HsmService#ask}, so grants, rates, counters and the audit log apply to it as to any
+ * application.
+ *
+ * <p>A caller finds a {@link Key} by its name and passes it to a change, which applies to the version that was
+ * selected. Changes are safe to repeat after an unknown outcome: a key is created only if its name is free, and a version
+ * is added only after the one that the caller has seen.
+ *
+ * <p>Methods block at most until the caller's deadline, and throw a {@link Refusal}. An instance is cheap, serves one
+ * request, and is not thread-safe.
+ */
+public final class KeyService {
+    /** The most keys that {@link #list} returns. They are held in memory. */
+    public static final int MAX_LISTED = 10_000;
+
+    /** The same limit for keys with very long labels, IDs or public keys. */
+    private static final long MAX_LISTED_BYTES = 32L << 20;
+
+    private static final int PAGE = 250;
+
+    /** The keys that the refusal of an ambiguous name lists. */
+    private static final int MAX_NAMED = 5;
+
+    /**
+     * @param keys oldest first
+     * @param isComplete false if the token has more than the limits allow
+     */
+    public record Listing(List<Key> keys, boolean isComplete) {}
+
+    private final TokenAccess token;
+    private final ClusterTime time;
+
+    /** @param hsm the audited service of the node */
+    public KeyService(HsmService hsm, ClusterTime time, KeyCaller caller) {
+        this.token = new TokenAccess(hsm, caller);
+        this.time = time;
+    }
+
+    /** For the other packages of this module. */
+    public TokenAccess token() {
+        return token;
+    }
+
+    public SlotId slot() {
+        return token.scope().slot();
+    }
+
+    public String tokenLabel() {
+        return token.view().label();
+    }
+
+    public ClusterTime time() {
+        return time;
+    }
+
+    /** The selected version with its token, for messages: {@code the key "web" in token "payments"}. */
+    public String inWords(Key key) {
+        return KeyWords.of(key.selectedVersion()) + " in token " + token.name();
+    }
+
+    /**
+     * Finds a key that the caller may see.
+     *
+     * @throws Refusal NOT_FOUND, or AMBIGUOUS_NAME if PKCS#11 applications have given several keys the name or ID
+     */
+    public Key find(KeySelector selector) {
+        return lookUp(selector)
+                .orElseThrow(() -> Refusal.of(
+                        Fault.OBJECT_HANDLE_INVALID, "Token " + token.name() + " has no key " + words(selector) + "."));
+    }
+
+    /** As {@link #find}, but empty if there is no such key. */
+    public Optional<Key> lookUp(KeySelector selector) {
+        try {
+            return Optional.of(token.ask(new KeyRequest.Find(token.scope(), selector)));
+        } catch (Refusal refusal) {
+            if (refusal.kind() == ProblemKind.AMBIGUOUS_NAME) {
+                throw ambiguous(selector);
+            }
+            // The session and the slot can be missing too.
+            if (refusal.is(KeyRefusal.NO_SUCH_KEY.fault())) {
+                return Optional.empty();
+            }
+            throw refusal;
+        }
+    }
+
+    private static String words(KeySelector selector) {
+        return switch (selector) {
+            case KeySelector.Named(String name) -> "named " + KeyWords.quote(Printable.shortened(name));
+            case KeySelector.WithId(Octets id) -> "with the ID " + Printable.shortened(id.toHex());
+            case KeySelector.WithHandle(ObjectHandle handle) -> "with the handle " + KeyWords.handle(handle);
+        };
+    }
+
+    private Refusal ambiguous(KeySelector selector) {
+        String text = switch (selector) {
+            case KeySelector.Named(String name) -> name;
+            case KeySelector.WithId(Octets id) -> id.toHex();
+            case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
+        };
+        List<String> matches = list(text).keys().stream()
+                .flatMap(key -> key.versions().stream())
+                .filter(it -> selector.equals(KeySelector.name(it.label()))
+                        || selector.equals(new KeySelector.WithId(it.id())))
+                .limit(MAX_NAMED)
+                .map(it -> KeyWords.handle(it.handle()) + " for "
+                        + TokenObject.of(it.main()).inWords())
+                .toList();
+        return new Refusal(
+                ProblemKind.AMBIGUOUS_NAME,
+                "Token " + token.name() + " has several keys " + words(selector) + ". Select one by its handle"
+                        + (matches.isEmpty() ? "" : ": " + String.join(", ", matches)) + ".");
+    }
+
+    /**
+     * Lists keys, secrets and the objects that belong to none.
+     *
+     * @param search part of a label, ignoring case, or a whole ID in hexadecimal; empty for all keys
+     */
+    public Listing list(String search) {
+        List<Key> keys = new ArrayList<>();
+        long bytes = 0;
+        KeyPage page;
+        ObjectHandle after = FoundObjects.START;
+        do {
+            page = page(search, after, Math.min(PAGE, MAX_LISTED - keys.size()));
+            keys.addAll(page.keys());
+            bytes += page.keys().stream().mapToLong(KeyService::size).sum();
+            after = page.reached();
+        } while (!page.isLast() && keys.size() < MAX_LISTED && bytes < MAX_LISTED_BYTES);
+        return new Listing(keys, page.isLast());
+    }
+
+    /** One page of {@link #list}, after the handle that the previous page has reached. */
+    public KeyPage page(String search, ObjectHandle after, int limit) {
+        return token.ask(new KeyRequest.ListPage(token.scope(), search, after, limit));
+    }
+
+    private static long size(Key key) {
+        return key.versions().stream()
+                .flatMap(version -> version.parts().stream())
+                .flatMap(part -> part.attributes().asMap().values().stream())
+                .mapToLong(value -> value instanceof AttributeValue.Bytes(Octets it) ? it.length() : Long.BYTES)
+                .sum();
+    }
+
+    /** An object with all its public attributes, of which a {@link Key} has only the short ones. */
+    public TokenObject object(ObjectHandle handle) {
+        return token.object(handle);
+    }
+
+    /** @throws Refusal NAME_TAKEN if another key has the name or the ID */
+    public Key generate(String name, KeySpec spec, KeyProperties properties) {
+        Function<ObjectClass, Template> part = it -> Template.of(spec.template(name, properties, it));
+        ObjectHandle key = spec.type().isSecret()
+                ? token.create(
+                        name,
+                        session -> new HsmRequest.GenerateKey(
+                                session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
+                : token.create(
+                                name,
+                                session -> new HsmRequest.GenerateKeyPair(
+                                        session,
+                                        spec.mechanism(),
+                                        part.apply(ObjectClass.PUBLIC_KEY),
+                                        part.apply(ObjectClass.PRIVATE_KEY)))
+                        .privateKey();
+        return find(new KeySelector.WithHandle(key));
+    }
+
+    /**
+     * Imports a key, with its public key if it is a private key. The caller closes the material.
+     *
+     * @throws Refusal NAME_TAKEN if another key has the name or the ID
+     */
+    public Key importKey(String name, KeyMaterial material, KeyProperties properties) {
+        List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
+        List<ObjectHandle> created = new NewObjects(token).createKey(name, parts);
+        return find(new KeySelector.WithHandle(created.getFirst()));
+    }
+
+    /** Generates the version after the selected one, which must be current. */
+    public Key rotate(Key key, Duration overlap, Staging staging) {
+        int seen = key.selectedVersion().number();
+        return after(token.inSession(
+                session -> new KeyRequest.Rotate(session, key.selected(), seen, overlap.toMillis(), staging)));
+    }
+
+    /**
+     * Like {@link #rotate}, with a value that the caller gives and closes. The new version has the same attributes as a
+     * generated one.
+     */
+    public Key addVersion(Key key, KeyMaterial material, Duration overlap, Staging staging) {
+        Key.Version seen = key.selectedVersion();
+        if (!seen.main().attributes().keyType().equals(Optional.of(material.type()))) {
+            throw TokenAccess.refusal(KeyRefusal.OTHER_KIND);
+        }
+        Successor like = Successor.of(
+                        object(seen.handle()).attributes(),
+                        seen.first(ObjectClass.PUBLIC_KEY)
+                                .map(it -> object(it.handle()).attributes()),
+                        NewObjects.randomId())
+                .orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_ROTATABLE))
+                .validFrom(time.today(), seen.totals().created().map(it -> LocalDate.ofEpochDay(it.day())));
+        List<Template> parts =
+                material.parts(token, it -> it == ObjectClass.PUBLIC_KEY ? like.publicKey() : like.key());
+        return after(token.inSession(session -> new KeyRequest.AddVersion(
+                session,
+                seen.handle(),
+                seen.number(),
+                overlap.toMillis(),
+                staging,
+                new NewObjects(token).copies(parts))));
+    }
+
+    /**
+     * Makes the staged version current.
+     *
+     * @param force even if it lacks the certificate, the trust or the limits of the current version
+     */
+    public Key completeRotation(Key key, Duration overlap, boolean force) {
+        return after(change(staged(key).handle(), new KeyChange.CompleteRotation(overlap.toMillis(), force)));
+    }
+
+    /** @throws Refusal if the key has no staged version */
+    public static Key.Version staged(Key key) {
+        return key.inStage(Key.Stage.STAGED).orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_STAGED));
+    }
+
+    /**
+     * Rotates the key regularly. This replaces an earlier schedule.
+     *
+     * @param first the time until the first rotation
+     * @param isStaged whether every new version waits for {@link #completeRotation}
+     */
+    public Key scheduleRotation(Key key, Duration every, Duration first, Duration overlap, boolean isStaged) {
+        return after(change(
+                key.selected(),
+                new KeyChange.SetSchedule(every.toMillis(), overlap.toMillis(), isStaged, first.toMillis())));
+    }
+
+    public Key unscheduleRotation(Key key) {
+        Key changed = after(change(key.current().handle(), new KeyChange.RemoveSchedule()));
+        if (changed.schedule().isPresent()) {
+            throw Refusal.conflict("The key has just been rotated. Try again.");
+        }
+        return changed;
+    }
+
+    /** Has all versions destroyed after a waiting period, in which the key stays usable. */
+    public Key scheduleDeletion(Key key, Duration delay) {
+        return after(change(key.selected(), new KeyChange.ScheduleDeletion(delay.toMillis())));
+    }
+
+    public Key cancelDeletion(Key key) {
+        return after(change(key.selected(), new KeyChange.CancelDeletion()));
+    }
+
+    /** Destroys the selected version, or all versions, with all parts in one change. Returns their handles. */
+    public List<ObjectHandle> destroy(Key key, boolean allVersions) {
+        return change(key.selected(), new KeyChange.Destroy(allVersions)).objects();
+    }
+
+    /** @throws Refusal unless {@link #destroyObjects} could destroy all of them */
+    public List<TokenObject> destroyable(List<ObjectHandle> handles) {
+        List<TokenObject> objects = handles.stream().map(this::object).toList();
+        if (!objects.stream().allMatch(it -> it.attributes().flag(AttributeType.DESTROYABLE))) {
+            throw Refusal.of(Fault.ACTION_PROHIBITED, "An object is marked as not destroyable. Nothing was destroyed.");
+        }
+        return objects;
+    }
+
+    /** Destroys single objects. The first goes last, so that a key is still there to try again after a failure. */
+    public void destroyObjects(List<TokenObject> objects) {
+        objects.reversed()
+                .forEach(it -> token.inSession(session -> new HsmRequest.DestroyObject(session, it.handle())));
+    }
+
+    public KeyStateChanges states() {
+        return new KeyStateChanges(token, time);
+    }
+
+    public KeyLimitChanges limits() {
+        return new KeyLimitChanges(token);
+    }
+
+    public VersionedSecrets secrets() {
+        return new VersionedSecrets(token);
+    }
+
+    private KeyChanged change(ObjectHandle key, KeyChange change) {
+        return token.ask(new KeyRequest.Change(token.scope(), key, change));
+    }
+
+    /** Another request can destroy the key before the token describes it. */
+    static Key after(KeyChanged change) {
+        return change.key().orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NO_SUCH_KEY));
+    }
+}

@@ -1,0 +1,66 @@
+package io.craton.hsm.keys;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.object.ObjectClass;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+
+/** The pieces of messages about keys. */
+public final class KeyWords {
+    private KeyWords() {}
+
+    /** For example {@code the key "web"}. Only a version without a label is named by its ID or handle. */
+    public static String of(Key.Version version) {
+        TokenObject main = TokenObject.of(version.main());
+        String noun = main.is(ObjectClass.CERTIFICATE)
+                ? "the certificate "
+                : main.isKey() || version.isLocked() ? "the key " : "the object ";
+        if (!version.label().isEmpty()) {
+            return noun + quote(Printable.shortened(version.label()));
+        }
+        return version.id().isEmpty()
+                ? noun + "with handle " + handle(version.handle())
+                : noun + "with ID " + Printable.shortened(version.id().toHex());
+    }
+
+    /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */
+    public static String quote(String name) {
+        return TextNode.valueOf(name).toString();
+    }
+
+    /** For example "1 key" or "41 keys". */
+    public static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** For example "a, b and c". */
+    public static String list(List<String> parts) {
+        return parts.size() == 1
+                ? parts.getFirst()
+                : String.join(", ", parts.subList(0, parts.size() - 1)) + " and " + parts.getLast();
+    }
+
+    /** Lets a phrase begin a sentence. */
+    public static String capitalized(String phrase) {
+        return phrase.substring(0, 1).toUpperCase(Locale.ROOT) + phrase.substring(1);
+    }
+
+    /** The name of a constant in lower case with hyphens, such as {@code private-key}. */
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static String handle(ObjectHandle handle) {
+        return Long.toUnsignedString(handle.value());
+    }
+
+    /** A label as the token stores it. */
+    public static Octets utf8(String label) {
+        return Octets.wrap(label.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,121 @@
+package io.craton.hsm.keys.certificate;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.x509.CertificateWriter;
+import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.crypto.encoding.SignatureScheme;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.formats.statement.StatementFormat;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.TokenObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * Signs a certificate request or a self-signed certificate with a key of a token. Methods block, and throw a {@link
+ * Refusal}. Not thread-safe.
+ */
+public final class CertificateSigner {
+    /** A certificate that the token has stored. */
+    public record Stored(String pem, ObjectHandle handle) {}
+
+    private final KeyService keys;
+    private final Key.Version version;
+    private final TokenObject key;
+    private final SignatureScheme scheme;
+    private final X500Principal subject;
+    private final List<Octets> alternativeNames;
+
+    /**
+     * Checks the key and the names.
+     *
+     * @param what the thing to sign, for messages
+     * @param subject a distinguished name (RFC 4514)
+     */
+    public CertificateSigner(KeyService keys, Key key, String what, String subject, List<String> alternativeNames) {
+        this.keys = keys;
+        this.version = key.selectedVersion();
+        this.key = keys.object(key.selected());
+        this.scheme = scheme(this.key, what);
+        this.alternativeNames = CertificateText.alternatives(alternativeNames);
+        this.subject = CertificateText.subject(subject);
+    }
+
+    private static SignatureScheme scheme(TokenObject key, String what) {
+        if (!key.is(ObjectClass.PRIVATE_KEY) || !key.attributes().flag(AttributeType.SIGN)) {
+            throw new Refusal(ProblemKind.REFUSED, "A " + what + " needs a private key that may sign.");
+        }
+        if (key.attributes().flag(AttributeType.ALWAYS_AUTHENTICATE)) {
+            throw new Refusal(
+                    ProblemKind.REFUSED,
+                    "This key needs the PIN for each use. Create the " + what + " through PKCS#11.");
+        }
+        return SignatureScheme.of(key.attributes())
+                .orElseThrow(() -> Refusal.malformed("Keys of this type cannot sign a " + what + "."));
+    }
+
+    public TokenObject key() {
+        return key;
+    }
+
+    /** A request in PEM (RFC 2986). */
+    public String request() {
+        byte[] toBeSigned = CertificateWriter.request(subject, key.publicKey().toByteArray(), alternativeNames);
+        return PemText.of("CERTIFICATE REQUEST", sign(toBeSigned));
+    }
+
+    /**
+     * Issues a certificate, which replaces those of the key.
+     *
+     * @param isAuthority whether it is that of a root CA
+     */
+    public Stored selfSign(Duration lifetime, boolean isAuthority) {
+        byte[] publicKey = key.publicKey().toByteArray();
+        List<Octets> extensions = new ArrayList<>(
+                isAuthority
+                        ? List.of(Extensions.ROOT_AUTHORITY, Extensions.SIGNS_CERTIFICATES_AND_LISTS)
+                        : List.of(Extensions.END_ENTITY));
+        extensions.add(Extensions.subjectKey(publicKey));
+        extensions.addAll(alternativeNames);
+        Instant now = keys.time().instant();
+        CertificateWriter writer = new CertificateWriter(
+                CertificateWriter.serial(ModuleRandom::fill),
+                scheme.algorithm(),
+                subject,
+                now.minus(StatementFormat.CLOCK_SKEW),
+                now.plus(lifetime));
+        ParsedCertificate certificate = ParsedCertificate.parse(
+                        Octets.wrap(sign(writer.toBeSigned(subject, publicKey, extensions))))
+                .orElseThrow(() -> new IllegalStateException("the certificate that was just written is malformed"));
+        List<ObjectHandle> stored =
+                new KeyCertificates(keys).replace(version, KeyCertificates.labelFor(version), List.of(certificate));
+        return new Stored(certificate.pem(), stored.getFirst());
+    }
+
+    private byte[] sign(byte[] toBeSigned) {
+        if (version.state() != KeyState.ACTIVE) {
+            throw new Refusal(
+                    ProblemKind.REFUSED,
+                    KeyWords.capitalized(KeyWords.of(version)) + " is "
+                            + version.state().word() + ". Only an active key can sign.");
+        }
+        OperationSpec use = new OperationSpec(scheme.mechanism(), scheme.parameters(), key.handle());
+        return scheme.signed(
+                toBeSigned, keys.token().inSession(session -> new HsmRequest.Sign(session, use, Input.of(toBeSigned))));
+    }
+}

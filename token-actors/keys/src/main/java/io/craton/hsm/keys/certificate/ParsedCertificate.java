@@ -1,0 +1,127 @@
+package io.craton.hsm.keys.certificate;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.crypto.encoding.KeyTemplates;
+import io.craton.hsm.keys.NewObjects;
+import io.craton.hsm.keys.TokenObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
+import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PSSParameterSpec;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Date;
+import java.util.Optional;
+
+/**
+ * An X.509 certificate (RFC 5280). Nothing in it is trusted.
+ *
+ * @param attributes those of its certificate object, without a label and an ID
+ */
+public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
+    private static final String SUBJECT_KEY_IDENTIFIER = "2.5.29.14";
+    private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
+
+    /** Empty if the bytes are not a certificate. */
+    public static Optional<ParsedCertificate> parse(Octets encoded) {
+        try {
+            X509Certificate x509 = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(encoded.toByteArray()));
+            Attributes attributes = KeyTemplates.certificate(encoded.toByteArray()).toBuilder()
+                    .put(AttributeType.START_DATE, date(x509.getNotBefore()))
+                    .put(AttributeType.END_DATE, date(x509.getNotAfter()))
+                    .build();
+            return Optional.of(new ParsedCertificate(attributes, x509));
+        } catch (CertificateException | Der.MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if the object does not contain a certificate. */
+    public static Optional<ParsedCertificate> of(TokenObject object) {
+        return parse(object.bytes(AttributeType.VALUE));
+    }
+
+    private static Octets date(Date time) {
+        return KeyDates.encode(LocalDate.ofInstant(time.toInstant(), ZoneOffset.UTC));
+    }
+
+    public Octets encoded() {
+        return attributes.bytes(AttributeType.VALUE).orElseThrow();
+    }
+
+    public String pem() {
+        return PemText.of("CERTIFICATE", encoded().toByteArray());
+    }
+
+    /** A SubjectPublicKeyInfo, in the form that the key's objects have. */
+    public Octets publicKey() {
+        return attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
+    }
+
+    public String subject() {
+        return x509.getSubjectX500Principal().toString();
+    }
+
+    /** The template that stores it under a label and an ID. */
+    public Template template(String label, Octets id) {
+        return Template.of(
+                attributes.toBuilder().putAll(NewObjects.identity(label, id)).build());
+    }
+
+    /**
+     * Whether the key of {@code issuer} has signed this certificate. Two CAs can share a name, so the signature decides.
+     * Only if Java lacks its algorithm or curve do the key identifiers decide (section 4.2.1.1).
+     */
+    public boolean isIssuedBy(ParsedCertificate issuer) {
+        if (!x509.getIssuerX500Principal().equals(issuer.x509.getSubjectX500Principal())) {
+            return false;
+        }
+        try {
+            Signature verifier = Signature.getInstance(x509.getSigAlgName());
+            verifier.initVerify(issuer.x509.getPublicKey());
+            if (x509.getSigAlgName().equals("RSASSA-PSS") && x509.getSigAlgParams() != null) {
+                AlgorithmParameters parameters = AlgorithmParameters.getInstance("RSASSA-PSS");
+                parameters.init(x509.getSigAlgParams());
+                verifier.setParameter(parameters.getParameterSpec(PSSParameterSpec.class));
+            }
+            verifier.update(x509.getTBSCertificate());
+            return verifier.verify(x509.getSignature());
+        } catch (GeneralSecurityException | IOException e) {
+            return namesKeyOf(issuer);
+        }
+    }
+
+    private boolean namesKeyOf(ParsedCertificate issuer) {
+        byte[] authority = x509.getExtensionValue(AUTHORITY_KEY_IDENTIFIER);
+        byte[] subject = issuer.x509.getExtensionValue(SUBJECT_KEY_IDENTIFIER);
+        try {
+            return authority != null
+                    && subject != null
+                    && Arrays.equals(
+                            new Der.Reader(authority)
+                                    .enter(Der.OCTET_STRING)
+                                    .enter(Der.SEQUENCE)
+                                    .enter(Der.CONTEXT_0_PRIMITIVE)
+                                    .rest(),
+                            new Der.Reader(subject)
+                                    .enter(Der.OCTET_STRING)
+                                    .enter(Der.OCTET_STRING)
+                                    .rest());
+        } catch (Der.MalformedException e) {
+            return false;
+        }
+    }
+}

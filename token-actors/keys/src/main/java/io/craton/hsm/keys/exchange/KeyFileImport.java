@@ -1,0 +1,385 @@
+package io.craton.hsm.keys.exchange;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.NewObjects;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.certificate.KeyCertificates;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.file.KeyFile;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The import of one file. Everything is validated before the first change, and each key is created in one change with
+ * its public key and certificates. What the token already has is skipped, so an import can be repeated.
+ *
+ * <p>A certificate belongs to the key with its public key, wherever it stands in the file and whichever of the two the
+ * token got first. Methods block, and throw a {@link Refusal}. The file must stay open. Not thread-safe.
+ */
+public final class KeyFileImport {
+    private static final int MAX_NAMED = 4;
+
+    /**
+     * An object of the file.
+     *
+     * @param isPresent whether the token already has it
+     */
+    public record Item(ObjectClass objectClass, String algorithm, String label, boolean isPresent) {}
+
+    /** @param words a sentence that sums up the import */
+    public record Result(List<ObjectHandle> created, String words) {}
+
+    private final KeyService keys;
+    private final ImportOptions options;
+    private final KeyFile file;
+    private final TokenNames names;
+
+    /** The certificates of the file, each once, with their aliases. */
+    private final Map<ParsedCertificate, String> certificates = new LinkedHashMap<>();
+
+    private final List<ImportedKey> planned = new ArrayList<>();
+    private final Map<Octets, ImportedKey> byPublicKey = new HashMap<>();
+    private final List<Item> items = new ArrayList<>();
+
+    private KeyFileImport(KeyService keys, ImportOptions options, KeyFile file) {
+        this.keys = keys;
+        this.options = options;
+        this.file = file;
+        this.names = new TokenNames(keys);
+    }
+
+    /** Works out what the import would do, and changes nothing. */
+    public static KeyFileImport plan(KeyService keys, ImportOptions options, KeyFile file) {
+        KeyFileImport plan = new KeyFileImport(keys, options, file);
+        plan.checkOptions();
+        plan.all(ObjectClass.CERTIFICATE).forEach(plan::parse);
+        plan.all(ObjectClass.PRIVATE_KEY).forEach(plan::privateKey);
+        plan.all(ObjectClass.SECRET_KEY).forEach(plan::secretKey);
+        plan.all(ObjectClass.PUBLIC_KEY).forEach(plan::lonePublicKey);
+        plan.certifiedKeys();
+        plan.certificates.keySet().stream()
+                .collect(Collectors.groupingBy(ParsedCertificate::publicKey, LinkedHashMap::new, Collectors.toList()))
+                .forEach(plan::certificates);
+        return plan;
+    }
+
+    private List<KeyFile.Entry> all(ObjectClass objectClass) {
+        return file.entries().stream()
+                .filter(it -> it.objectClass() == objectClass)
+                .toList();
+    }
+
+    private void checkOptions() {
+        List<KeyFile.Entry> secret = file.entries().stream()
+                .filter(it -> it.objectClass().holdsKeyMaterial())
+                .toList();
+        if (options.key().isPresent() && !secret.isEmpty()) {
+            throw Refusal.malformed("To add certificates to a key, leave out the private key.");
+        }
+        if (all(ObjectClass.PUBLIC_KEY).size() > 1
+                || (secret.size() > 1
+                        && secret.stream().anyMatch(it -> it.alias().isEmpty()))) {
+            throw Refusal.malformed("A file without aliases may contain only one key.");
+        }
+        if (secret.size() > 1 && options.isNamed()) {
+            throw Refusal.malformed("The file has several keys. To give one a label or an ID, select it by its alias.");
+        }
+    }
+
+    private void parse(KeyFile.Entry entry) {
+        ParsedCertificate certificate = ParsedCertificate.parse(
+                        entry.attributes().bytes(AttributeType.VALUE).orElseThrow())
+                .orElseThrow(() -> Refusal.malformed("The file cannot be imported: a certificate is malformed."));
+        certificates.merge(certificate, entry.alias(), (first, second) -> first.isEmpty() ? second : first);
+    }
+
+    private void privateKey(KeyFile.Entry entry) {
+        Octets publicKey = checked(entry, entry.template())
+                .bytes(AttributeType.PUBLIC_KEY_INFO)
+                .orElseThrow();
+        if (byPublicKey.containsKey(publicKey)) {
+            throw Refusal.malformed("The file has the same key under two aliases. Select one by its alias.");
+        }
+        String label = options.label().orElse(entry.alias());
+        List<Key.Version> same = names.versionsWith(publicKey);
+        Optional<Key.Version> known = TokenNames.holder(same, label).filter(TokenNames::hasPrivateKey);
+        if (known.isPresent() && !label.isEmpty() && !label.equals(known.get().label())) {
+            throw Refusal.conflict("The token already has this key: "
+                    + TokenObject.of(known.get().main()).inWords() + ".");
+        }
+        ImportedKey key = known.map(it -> addedTo(it, it.label())).orElseGet(() -> created(label, same));
+        key.adopted.addAll(names.partsToRename(key, same));
+        byPublicKey.put(publicKey, key);
+        part(key, entry, entry.template(), known.isPresent());
+        publicKey(key, entry, publicKey, same);
+    }
+
+    private void secretKey(KeyFile.Entry entry) {
+        Attributes facts = checked(entry, entry.template());
+        String label = options.label().orElse(entry.alias());
+        Attributes.Builder same = entry.attributes().toBuilder().put(AttributeType.LABEL, KeyWords.utf8(label));
+        facts.get(AttributeType.CHECK_VALUE).ifPresent(it -> same.put(AttributeType.CHECK_VALUE, it));
+        Optional<Key.Version> known = label.isEmpty()
+                ? Optional.empty()
+                : keys.token().find(same.build()).stream().findFirst().map(names::versionOf);
+        ImportedKey key = known.map(it -> addedTo(it, label)).orElseGet(() -> created(label, List.of()));
+        part(key, entry, entry.template(), known.isPresent());
+    }
+
+    private void lonePublicKey(KeyFile.Entry entry) {
+        Octets publicKey =
+                entry.attributes().bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
+        if (byPublicKey.containsKey(publicKey)) {
+            return;
+        }
+        Optional<Key.Version> selected = selected();
+        if (!byPublicKey.isEmpty()
+                || selected.filter(it -> !publicKeyOf(it).equals(publicKey)).isPresent()) {
+            throw Refusal.malformed("The public key belongs to another private key.");
+        }
+        String label = options.label().orElse("");
+        List<Key.Version> same = names.versionsWith(publicKey);
+        ImportedKey key = selected.or(() -> TokenNames.holder(same, label))
+                .map(it -> addedTo(it, options.label().orElse(it.label())))
+                .orElseGet(() -> created(label, same));
+        key.adopted.addAll(names.partsToRename(key, key.known.isPresent() ? List.of() : same));
+        byPublicKey.put(publicKey, key);
+        publicKey(key, entry, publicKey, same);
+    }
+
+    private void publicKey(ImportedKey key, KeyFile.Entry source, Octets info, List<Key.Version> same) {
+        boolean isPresent = key.known.map(List::of).orElse(same).stream()
+                .flatMap(version -> version.all(ObjectClass.PUBLIC_KEY).stream())
+                .map(TokenObject::of)
+                .anyMatch(part -> key.known.isPresent() || key.hasId(part) || key.adopted.contains(part));
+        part(key, source, Template.of(NewObjects.publicKey(info)), isPresent);
+    }
+
+    /** Finds the keys that the certificates are meant for, if the file itself has none. */
+    private void certifiedKeys() {
+        if (certificates.isEmpty() || !all(ObjectClass.SECRET_KEY).isEmpty()) {
+            return;
+        }
+        if (byPublicKey.isEmpty() && options.key().isEmpty()) {
+            leaves();
+            return;
+        }
+        if (byPublicKey.isEmpty()) {
+            Key.Version selected = selected().orElseThrow();
+            byPublicKey.put(publicKeyOf(selected), certified(selected));
+        }
+        if (certificates.entrySet().stream()
+                .noneMatch(it -> byPublicKey.containsKey(it.getKey().publicKey())
+                        || (options.key().isEmpty() && !it.getValue().isEmpty()))) {
+            throw Refusal.malformed("No certificate in the file belongs to the key.");
+        }
+    }
+
+    /** The ends of the chains are meant. The other certificates are their issuers, and replace nothing. */
+    private void leaves() {
+        List<Octets> leaves = certificates.keySet().stream()
+                .filter(issuer -> certificates.keySet().stream()
+                        .noneMatch(it -> !it.publicKey().equals(issuer.publicKey()) && it.isIssuedBy(issuer)))
+                .map(ParsedCertificate::publicKey)
+                .distinct()
+                .toList();
+        for (Octets leaf : leaves) {
+            TokenNames.holder(names.versionsWith(leaf), options.label().orElse(""))
+                    .ifPresent(version -> byPublicKey.put(leaf, certified(version)));
+        }
+        int meant = byPublicKey.isEmpty() ? leaves.size() : byPublicKey.size();
+        if (options.isNamed() && meant != 1) {
+            throw Refusal.malformed("The file has the certificates of several keys, so it takes no label or ID.");
+        }
+        if (options.isNamed() && byPublicKey.isEmpty()) {
+            ParsedCertificate leaf = certificates.keySet().stream()
+                    .filter(it -> it.publicKey().equals(leaves.getFirst()))
+                    .findFirst()
+                    .orElseThrow();
+            List<Key.Version> same = names.versionsWith(leaf.publicKey());
+            String label = options.label().orElseGet(() -> labelOf(leaf));
+            byPublicKey.put(
+                    leaf.publicKey(),
+                    same.stream()
+                            .filter(it -> it.label().equals(label))
+                            .findFirst()
+                            .map(this::certified)
+                            .orElseGet(() -> created(label, same)));
+        }
+    }
+
+    private ImportedKey certified(Key.Version version) {
+        return addedTo(version, options.label().orElseGet(() -> KeyCertificates.labelFor(version)));
+    }
+
+    private void certificates(Octets publicKey, List<ParsedCertificate> ofKey) {
+        if (ofKey.size() > NewObjects.MAX_PER_CHANGE - 2) {
+            throw Refusal.malformed("A key may have at most " + (NewObjects.MAX_PER_CHANGE - 2) + " certificates.");
+        }
+        ImportedKey key = byPublicKey.get(publicKey);
+        if (key == null) {
+            ofKey.forEach(this::issuer);
+            return;
+        }
+        Set<Octets> stored = names.certificatesOf(key, publicKey);
+        boolean isUnchanged =
+                stored.equals(ofKey.stream().map(ParsedCertificate::encoded).collect(Collectors.toSet()));
+        for (ParsedCertificate certificate : ofKey) {
+            boolean isPresent = key.known.isPresent() ? isUnchanged : stored.contains(certificate.encoded());
+            certificate(key, certificate, isPresent);
+        }
+    }
+
+    /** Stores a certificate under its own name, or with the key of its CA if that has none yet. */
+    private void issuer(ParsedCertificate certificate) {
+        boolean isPresent = names.has(certificate);
+        ImportedKey key = TokenNames.holder(isPresent ? List.of() : names.versionsWith(certificate.publicKey()), "")
+                .filter(it -> it.certificates().isEmpty())
+                .map(it -> new ImportedKey(it.label(), it.id(), Optional.empty(), false))
+                .orElseGet(() -> new ImportedKey(labelOf(certificate), NewObjects.randomId(), Optional.empty(), false));
+        planned.add(key);
+        certificate(key, certificate, isPresent);
+    }
+
+    private void certificate(ImportedKey key, ParsedCertificate certificate, boolean isPresent) {
+        Template template = certificate.template(key.label, key.id);
+        checked(new KeyFile.Entry("", template), template);
+        items.add(new Item(ObjectClass.CERTIFICATE, "X.509", key.label, isPresent));
+        if (!isPresent) {
+            key.certificates.add(certificate);
+        }
+    }
+
+    private String labelOf(ParsedCertificate certificate) {
+        String alias = certificates.getOrDefault(certificate, "");
+        return alias.isEmpty() ? certificate.subject() : alias;
+    }
+
+    private Optional<Key.Version> selected() {
+        return options.key().map(selector -> keys.find(selector).selectedVersion());
+    }
+
+    private Octets publicKeyOf(Key.Version version) {
+        return keys.object(version.handle()).publicKey();
+    }
+
+    private ImportedKey addedTo(Key.Version version, String label) {
+        if (options.properties().id().filter(id -> !id.equals(version.id())).isPresent()) {
+            throw Refusal.conflict("The token already has this key with another ID: "
+                    + TokenObject.of(version.main()).inWords() + ".");
+        }
+        planned.add(new ImportedKey(label, version.id(), Optional.of(version), false));
+        return planned.getLast();
+    }
+
+    /** @param same the public keys and certificates of the new key that the token already has */
+    private ImportedKey created(String label, List<Key.Version> same) {
+        if (label.isEmpty()) {
+            throw Refusal.malformed(
+                    "A new key needs a label, and the file has none for it. Give one (craton-admin: --label).");
+        }
+        names.requireFree(KeySelector.name(label), "named " + KeyWords.quote(Printable.shortened(label)), same);
+        Optional<Octets> id = options.properties().id();
+        id.ifPresent(it -> names.requireFree(new KeySelector.WithId(it), "with this ID", same));
+        Octets chosen = id.or(() -> same.stream()
+                        .filter(it -> it.label().equals(label) && !it.id().isEmpty())
+                        .map(Key.Version::id)
+                        .findFirst())
+                .orElseGet(NewObjects::randomId);
+        planned.add(new ImportedKey(label, chosen, Optional.empty(), true));
+        return planned.getLast();
+    }
+
+    private void part(ImportedKey key, KeyFile.Entry source, Template value, boolean isPresent) {
+        ObjectClass objectClass = value.attributes().objectClass().orElseThrow();
+        Attributes chosen = options.properties()
+                .withId(key.id)
+                .attributes(key.label, objectClass, value.attributes().keyType().orElseThrow());
+        Template template =
+                Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
+        items.add(new Item(objectClass, KeySpec.describe(checked(source, template)), key.label, isPresent));
+        if (!isPresent) {
+            key.keys.add(template);
+        }
+    }
+
+    private Attributes checked(KeyFile.Entry source, Template template) {
+        try {
+            return new NewObjects(keys.token()).check(template);
+        } catch (Refusal refusal) {
+            throw NewObjects.reason(refusal)
+                    .map(reason -> new Refusal(
+                            ProblemKind.REFUSED,
+                            "The token does not accept " + KeyFileReading.inWords(source) + ": " + reason + "."))
+                    .orElse(refusal);
+        }
+    }
+
+    /** Every object of the file. */
+    public List<Item> items() {
+        return List.copyOf(items);
+    }
+
+    /** The keys whose present certificates the import destroys, in words; empty if there are none. */
+    public Optional<String> renewed() {
+        List<String> renewed = planned.stream()
+                .filter(ImportedKey::replacesCertificates)
+                .map(it -> KeyWords.of(it.known.orElseThrow()))
+                .toList();
+        return Optional.of(renewed)
+                .filter(it -> !it.isEmpty())
+                .map(it -> it.size() > MAX_NAMED ? it.size() + " keys" : KeyWords.list(it));
+    }
+
+    /** Makes the changes. New keys come first, and a certificate is renewed only when its issuers are there. */
+    public Result run() {
+        String token = KeyWords.quote(keys.tokenLabel());
+        List<TokenObject> created = new ArrayList<>();
+        try {
+            planned.stream()
+                    .sorted(Comparator.comparing(it -> it.known.isPresent()))
+                    .forEach(it -> it.store(keys, created));
+        } catch (Refusal refusal) {
+            throw created.isEmpty()
+                    ? refusal
+                    : new Refusal(
+                            ProblemKind.UNAVAILABLE,
+                            refusal.detail().orElseGet(() -> "The token answered " + refusal.getMessage() + ".")
+                                    + " Some objects were imported. Repeat the import for the rest.");
+        }
+        return new Result(created.stream().map(TokenObject::handle).toList(), summary(created, token));
+    }
+
+    private String summary(List<TokenObject> created, String token) {
+        if (created.isEmpty()) {
+            return "The token already has these objects.";
+        }
+        String objects = created.size() > MAX_NAMED
+                ? created.size() + " objects"
+                : KeyWords.list(created.stream().map(TokenObject::inWords).toList());
+        return "Imported " + objects + " into token " + token + "."
+                + renewed()
+                        .map(it -> " Replaced the certificate of " + it + ".")
+                        .orElse("");
+    }
+}

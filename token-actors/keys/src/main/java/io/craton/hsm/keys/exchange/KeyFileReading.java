@@ -1,0 +1,73 @@
+package io.craton.hsm.keys.exchange;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.file.KeyFile;
+import io.craton.hsm.keys.file.KeyFileException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Opens key files for an import, and puts their content into words. */
+public final class KeyFileReading {
+    /** Keeps a description within the size limit of an approval request. */
+    private static final int MAX_NAMED = 6;
+
+    private KeyFileReading() {}
+
+    /**
+     * Parses a file, which can take seconds. The caller wipes the content and the passwords, and closes the result.
+     *
+     * @param hasPassword false if the caller gave none, and an empty one is tried
+     * @throws Refusal PASSWORD_NEEDED, or MALFORMED_REQUEST with the reason
+     */
+    public static KeyFile read(KeyService keys, byte[] content, KeyFile.Access access, boolean hasPassword) {
+        try {
+            return KeyFile.read(content, access, keys.token().secrets());
+        } catch (KeyFileException e) {
+            throw e.isWrongPassword() && !hasPassword
+                    ? new Refusal(ProblemKind.PASSWORD_NEEDED, "The file is protected by a password.")
+                    : Refusal.malformed("The file cannot be imported: " + e.getMessage() + ".");
+        }
+    }
+
+    /** Names the first objects of a file, and counts the others. */
+    public static String inWords(KeyFile file) {
+        List<String> parts = new ArrayList<>(file.entries().stream()
+                .limit(MAX_NAMED)
+                .map(KeyFileReading::inWords)
+                .toList());
+        if (file.entries().size() > MAX_NAMED) {
+            parts.add(KeyWords.count(file.entries().size() - MAX_NAMED, "other object"));
+        }
+        return KeyWords.list(parts);
+    }
+
+    /** For example {@code a private key (RSA 3072)} or {@code the certificate "CN=web"}. */
+    static String inWords(KeyFile.Entry entry) {
+        Attributes object = entry.attributes();
+        if (entry.objectClass() == ObjectClass.CERTIFICATE) {
+            String subject = ParsedCertificate.parse(
+                            object.bytes(AttributeType.VALUE).orElseThrow())
+                    .map(ParsedCertificate::subject)
+                    .orElse("(malformed)");
+            return "the certificate " + KeyWords.quote(Printable.shortened(subject));
+        }
+        if (entry.objectClass() == ObjectClass.PUBLIC_KEY) {
+            Octets info = object.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
+            return "a public key (SHA-256 " + Sha256.hex(info.toByteArray()) + ")";
+        }
+        return "a " + KeyWords.word(entry.objectClass()).replace('-', ' ') + " (" + KeySpec.describe(object)
+                + (entry.alias().isEmpty() ? "" : ", alias " + KeyWords.quote(Printable.shortened(entry.alias())))
+                + ")";
+    }
+}
