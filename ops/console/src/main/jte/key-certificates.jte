@@ -47,7 +47,7 @@
         </dl>
         @template.ui.text(value = certificate.pem(), what = "certificate " + certificate.serial(), file = "certificate.pem")
         @if(loggedIn && key.keyType() != null && frame.may(AdminOperation.OBJECT_DESTROY))
-          @template.ui.confirm(frame = frame, label = "Destroy certificate", about = subject, action = shown.forms() + "/certificates/" + certificate.object() + "/destroy", loss = "This removes the certificate with serial number " + certificate.serial() + " from the token. The key stays, and the certificate is not revoked.", cli = "craton-admin object destroy" + shown.token() + " " + certificate.object())
+          @template.ui.confirm(frame = frame, label = "Destroy certificate", about = subject, action = shown.forms() + "/certificates/" + certificate.object() + "/destroy", loss = "This removes the certificate with serial number " + certificate.serial() + " from the token. The key stays, and the certificate is not revoked.", cli = "craton-admin key destroy" + shown.token() + " --handle " + certificate.object() + " --only " + certificate.object())
         @endif
       </details>
     @endfor

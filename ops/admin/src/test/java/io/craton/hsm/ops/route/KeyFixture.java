@@ -102,6 +102,10 @@ public final class KeyFixture implements AutoCloseable {
                 .toList();
     }
 
+    public List<Route<?, ?>> routes() {
+        return routes(fixture);
+    }
+
     public void attestWith(AttestationService service) {
         fixture.attestation = Optional.of(service);
     }

@@ -21,9 +21,7 @@ import io.craton.hsm.ops.cli.cluster.UnsealCommand;
 import io.craton.hsm.ops.cli.command.GlobalOptions;
 import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.key.AttestCommands;
-import io.craton.hsm.ops.cli.key.ImportCommands;
 import io.craton.hsm.ops.cli.key.KeyCommands;
-import io.craton.hsm.ops.cli.key.ObjectCommands;
 import io.craton.hsm.ops.cli.key.TransferCommands;
 import io.craton.hsm.ops.cli.operator.ApprovalCommands;
 import io.craton.hsm.ops.cli.operator.LoginCommand;
@@ -130,8 +128,6 @@ public final class AdminCli implements GlobalOptions {
         commands.put("node", NodeCommands.class);
         commands.put("token", TokenCommands.class);
         commands.put("key", KeyCommands.class);
-        commands.put("object", ObjectCommands.class);
-        commands.put("import", ImportCommands.class);
         commands.put("attest", AttestCommands.class);
         commands.put("transfer", TransferCommands.class);
         commands.put("application", ApplicationCommands.class);

@@ -22,7 +22,7 @@ class AdminCliTest {
     @Test
     void createsOnlyTheCommandsThatAreNamed() {
         assertThat(commands("-o", "json", "fips", "status")).containsExactlyInAnyOrder("fips", "status");
-        assertThat(commands("object", "generate", "--label", "pin")).containsExactlyInAnyOrder("object", "pin");
+        assertThat(commands("key", "generate", "--label", "pin")).containsExactlyInAnyOrder("key", "pin");
     }
 
     @Test

@@ -28,7 +28,7 @@ class InstallationPagesIT {
         try (RootFileSystem first = machine("hsm1");
                 RootFileSystem second = machine("new")) {
             setUpAndSign(first);
-            run(first, select("application |officer=|object generate", commands("docs/install/cluster-setup.md")));
+            run(first, select("application |officer=|key generate", commands("docs/install/cluster-setup.md")));
             run(first, """
                     sudo craton-admin backup create
                     sudo craton-admin backup download --out prod.backup

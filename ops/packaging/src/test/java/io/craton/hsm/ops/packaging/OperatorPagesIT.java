@@ -89,7 +89,7 @@ class OperatorPagesIT {
 
     @Test
     void keysAreGeneratedCertifiedAndDestroyed() throws IOException {
-        assertThat(run(commands(page("keys")))).contains("BEGIN CERTIFICATE", "Key destroyed");
+        assertThat(run(commands(page("keys")))).contains("BEGIN CERTIFICATE", "Destroyed ");
     }
 
     @Test

@@ -132,10 +132,6 @@ class CommandLineIT {
                 .replace("SECOND", String.valueOf(second))
                 .replace(cluster.home() + "/audit", directory + "/audit")
                 .replace(cluster.home() + "/support.zip", directory + "/support.zip");
-        if (command.endsWith("OBJECT")) {
-            JsonNode keys = admin.json("object list --slot " + second + " --pin-file " + cluster.pinFile());
-            return text.replace("OBJECT", keys.at("/objects/0/object").asText());
-        }
         if (command.endsWith("FILE")) {
             return text.replace("--password-file FILE", "--password-file " + cluster.breakGlassFile());
         }
@@ -186,7 +182,7 @@ class CommandLineIT {
         ends(1, "cluster transfer g1 n9");
         ends(2, "status --nonsense");
         ends(2, "pin reset --slot " + cluster.slot());
-        ends(3, "object list --slot " + cluster.slot() + " --pin-file " + wrong);
+        ends(3, "key list --slot " + cluster.slot() + " --pin-file " + wrong);
         ends(4, "status --endpoint https://127.0.0.1:1");
     }
 
@@ -200,9 +196,9 @@ class CommandLineIT {
     /** Runs in a separate process to check its exit code. */
     @Test
     void aPinMayComeOverADescriptorOrStandardInput() {
-        assertThat(shell("bin/craton-admin object list --slot 0 --pin-file fd:7 7<\"$CRATON_USER_PIN_FILE\""))
+        assertThat(shell("bin/craton-admin key list --slot 0 --pin-file fd:7 7<\"$CRATON_USER_PIN_FILE\""))
                 .contains("OBJECT");
-        assertThat(shell("bin/craton-admin object list --slot 0 --pin-file - <\"$CRATON_USER_PIN_FILE\""))
+        assertThat(shell("bin/craton-admin key list --slot 0 --pin-file - <\"$CRATON_USER_PIN_FILE\""))
                 .contains("OBJECT");
         assertThat(shell("{ bin/craton-admin status --endpoint https://127.0.0.1:1 2>&1 || echo ended with $?; }"))
                 .contains("ended with 4");

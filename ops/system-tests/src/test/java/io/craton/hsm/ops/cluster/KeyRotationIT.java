@@ -64,7 +64,8 @@ class KeyRotationIT {
         try (TestCluster cluster = TestCluster.up(3)) {
             AdminProgram admin = AdminProgram.demo(cluster, directory);
             admin.doneWhenAvailable("key generate --type aes --label orders" + login(cluster));
-            admin.doneWhenAvailable("key rotation set orders --every 1d --first 10s --overlap 1s" + login(cluster));
+            admin.doneWhenAvailable(
+                    "key rotation set orders --every 1d --first 10s --overlap 1s --yes" + login(cluster));
             cluster.signal(cluster.settledLeader(), "KILL");
 
             // The demo token is unattended, so nobody has to log in.

@@ -25,8 +25,8 @@ class KeyStatesIT {
 
         assertThat(output)
                 .contains(
-                        "The key is suspended on all nodes (objects ",
-                        "The key is active",
+                        "\" is suspended on all nodes.",
+                        "\" is active on all nodes.",
                         "destroyed; set to compromised",
                         "by certificate:demo: Incident 42");
     }

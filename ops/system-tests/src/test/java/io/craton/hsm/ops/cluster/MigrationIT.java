@@ -77,8 +77,8 @@ class MigrationIT {
         fill(old, 124);
         assertNginxServes(SoftHsm.MODULE, SoftHsm.LABEL, directory.resolve("old.pin"), old.environment());
         AdminProgram admin = AdminProgram.demo(cluster, directory);
-        String command = "import softhsm " + old.tokens() + " --source-pin-file " + directory.resolve("old.pin")
-                + " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
+        String command = "key import --from softhsm " + old.tokens() + " --source-pin-file "
+                + directory.resolve("old.pin") + " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
 
         JsonNode report = migrate(admin, command);
 

@@ -44,7 +44,7 @@ class SupportBundleIT {
         cluster = TestCluster.shared();
         admin = AdminProgram.demo(cluster, directory);
         signInToken = cluster.signIn("n1");
-        admin.done("object list --slot 0 --pin-file " + cluster.pinFile());
+        admin.done("key list --slot 0 --pin-file " + cluster.pinFile());
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
             api.post("/api/v1/slots/0/sessions", "{\"pin\":[\"" + WRONG_PIN + "\"");
             api.post(

@@ -64,10 +64,10 @@ class TokensAndCertificatesIT {
         String pins = " --so-pin-file " + secret + " --user-pin-file " + secret;
         admin.done("token create --label draft --min-pin-length 12 --slot " + cluster.takeSlot() + pins);
         admin.done("token rename --token draft --label payroll");
-        String key = admin.json("object generate --token payroll --type aes --label k --pin-file " + secret)
+        String key = admin.json("key generate --token payroll --type aes --label k --pin-file " + secret)
                 .path("key")
                 .asText();
-        assertThat(ends(2, "object destroy --token payroll --pin-file " + secret + " " + key))
+        assertThat(ends(2, "key destroy --token payroll --pin-file " + secret + " --handle " + key))
                 .contains("secret key \"k\"", "--yes");
         assertThat(ends(2, "token create --replace --label payroll" + pins)).contains("has 1 key");
 

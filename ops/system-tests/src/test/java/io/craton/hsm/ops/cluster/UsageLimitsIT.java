@@ -23,7 +23,7 @@ class UsageLimitsIT {
     void theCommandsOfThePageWorkAndAllNodesCountTogether() throws IOException {
         TestCluster cluster = TestCluster.shared().withOwnToken("limits-page");
         String output = DocumentedPage.run("docs/concepts/usage-limits.md", cluster, directory);
-        assertThat(output).containsPattern("sign +day +500 +0 +0 +500 +ok").contains("Limit removed.");
+        assertThat(output).containsPattern("sign +day +500 +0 +0 +500 +ok").contains("Limit removed from the key ");
 
         LimitClient client = new LimitClient(cluster, directory);
         client.create("counted", "sign=100");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -16,6 +17,7 @@ import io.craton.hsm.cryptoki.Pkcs11Mechanism;
 import io.craton.hsm.cryptoki.Pkcs11Module;
 import io.craton.hsm.cryptoki.Pkcs11Session;
 import io.craton.hsm.cryptoki.Pkcs11Template;
+import io.craton.hsm.ops.api.key.Migrations;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.migration.Batches;
 import io.craton.hsm.ops.cli.migration.Candidate;
@@ -297,7 +299,10 @@ class MigrationTest {
             announce(text, readable.size());
         }
         MigrationReport report = new MigrationReport("test", isDryRun, objects);
-        report.add(readable, done(send(text, isDryRun)).path("objects"));
+        report.add(
+                readable,
+                List.of(new ObjectMapper()
+                        .convertValue(done(send(text, isDryRun)).path("objects"), Migrations.MigratedObject[].class)));
         return report.document();
     }
 

@@ -114,9 +114,11 @@ public final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
+            String where = token.describe(client());
             JsonNode closed = request(token.slot(client()), session);
             String name = closed.path("name").asText();
-            return done(closed, "Session " + session + (name.isEmpty() ? "" : " of " + name) + " closed.");
+            return done(
+                    closed, "Session " + session + (name.isEmpty() ? "" : " of " + name) + " closed in " + where + ".");
         }
     }
 
@@ -140,13 +142,14 @@ public final class SessionCommands {
         @Override
         public Integer call() throws CliException {
             int slot = token.slot(client());
+            String where = token.describe(client());
             JsonNode evicted = request(slot, application);
             String name = evicted.path("name").asText();
             int processes = evicted.path("processes").asInt(1);
             return done(
                     evicted,
-                    "Application " + (name.isEmpty() ? application : name) + " evicted from the token in slot " + slot
-                            + " (" + processes + (processes == 1 ? " process)." : " processes)."));
+                    "Application " + (name.isEmpty() ? application : name) + " evicted from " + where + " (" + processes
+                            + (processes == 1 ? " process)." : " processes)."));
         }
     }
 }

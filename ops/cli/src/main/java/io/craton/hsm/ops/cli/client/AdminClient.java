@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.cli.client.ApiTransport.NoAnswerException;
 import io.craton.hsm.ops.cli.client.ApiTransport.Request;
 import io.craton.hsm.ops.program.ExitCode;
@@ -66,6 +67,22 @@ public final class AdminClient {
         }
         try (RequestBody empty = new RequestBody()) {
             return send(operation, empty, pathValues);
+        }
+    }
+
+    /** Calls an operation with the records that the server uses. The caller closes the secrets in {@code request}. */
+    public <Q extends Record, R extends Record> Response<R> call(
+            Endpoint<Q, R> endpoint, Q request, Object... pathValues) throws CliException {
+        AdminOperation operation = endpoint.operation();
+        if (!operation.method().hasBody()) {
+            String query = RequestFields.query(request);
+            String path = operation.pathWith(pathValues) + (query.isEmpty() ? "" : "?" + query);
+            return Response.read(
+                    exchange(operation.method().name(), path, null, ApiReply::document), endpoint.response());
+        }
+        try (RequestBody body = new RequestBody()) {
+            RequestFields.write(request, body);
+            return Response.read(send(operation, body, pathValues), endpoint.response());
         }
     }
 

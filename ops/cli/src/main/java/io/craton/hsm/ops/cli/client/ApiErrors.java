@@ -55,6 +55,7 @@ final class ApiErrors {
                 " A security officer can set a new user PIN with 'craton-admin pin reset', or unlock the"
                         + " PIN with 'craton-admin token unlock'.";
             case "unavailable", "outcome-unknown" -> " Run 'craton-admin status' to see which nodes are reachable.";
+            case "ambiguous-name" -> " Give --handle N instead of the name.";
             case "sealed" -> " Run 'craton-admin unseal'.";
             case "too-many-requests" -> " Wait a second and try again.";
             default -> "";

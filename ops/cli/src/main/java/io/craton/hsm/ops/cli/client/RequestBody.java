@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 
 /**
@@ -50,26 +49,6 @@ public final class RequestBody implements AutoCloseable {
             return secret(field, value);
         } finally {
             Arrays.fill(value, '\0');
-        }
-    }
-
-    /** The caller keeps ownership of {@code text} and must wipe it. */
-    public RequestBody ascii(String field, byte[] text) {
-        CharBuffer characters = StandardCharsets.US_ASCII.decode(ByteBuffer.wrap(text));
-        try {
-            return secret(field, characters.array());
-        } finally {
-            Arrays.fill(characters.array(), '\0');
-        }
-    }
-
-    /** The caller keeps ownership of {@code value} and must wipe it. */
-    public RequestBody base64(String field, byte[] value) {
-        byte[] encoded = Base64.getEncoder().encode(value);
-        try {
-            return ascii(field, encoded);
-        } finally {
-            Arrays.fill(encoded, (byte) 0);
         }
     }
 

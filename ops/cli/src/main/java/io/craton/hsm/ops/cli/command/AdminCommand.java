@@ -5,6 +5,7 @@ import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.client.SavedSignIn;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -76,6 +78,17 @@ public abstract class AdminCommand implements Callable<Integer> {
                     case yaml -> YamlText.of(document);
                 });
         out.flush();
+    }
+
+    /** Prints the response, or {@code text} of it in the table format, and returns the exit code. */
+    public final <R> int show(Response<R> response, Function<R, String> text) {
+        print(response.document(), () -> text.apply(response.value()));
+        return ExitCode.OK;
+    }
+
+    /** As {@link #show}, for one sentence. */
+    public final <R> int report(Response<R> response, Function<R, String> sentence) {
+        return done(response.document(), sentence.apply(response.value()));
     }
 
     /** Prints a line of ASCII without copying it into a string, and wipes it. Returns the exit code. */

@@ -19,6 +19,8 @@ public class TokenOption {
     @Option(names = "--slot", paramLabel = "N", description = "Slot number, instead of --token.")
     private @Nullable Integer slot;
 
+    private @Nullable String knownLabel;
+
     /** Whether the command line names a token. */
     public final boolean isGiven() {
         return label != null || slot != null;
@@ -28,12 +30,24 @@ public class TokenOption {
     public final int slot(AdminClient client) throws CliException {
         if (label != null && slot == null) {
             slot = slotOf(client.call(AdminOperation.TOKEN_LIST), label);
+            knownLabel = label;
             label = null;
         }
         if (slot == null || label != null) {
             throw new CliException(ExitCode.USAGE, "specify either --token LABEL or --slot N");
         }
         return slot;
+    }
+
+    /** The token for messages, such as {@code token "payments"}. Call it before a change that removes the label. */
+    public final String describe(AdminClient client) throws CliException {
+        int selected = slot(client);
+        if (knownLabel == null) {
+            knownLabel = client.call(AdminOperation.TOKEN_SHOW, selected)
+                    .at("/token/label")
+                    .asText();
+        }
+        return knownLabel.isEmpty() ? "the token in slot " + selected : "token \"" + knownLabel + "\"";
     }
 
     /** @param slots the response of {@code token.list} */

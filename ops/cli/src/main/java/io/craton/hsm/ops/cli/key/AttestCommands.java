@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.formats.statement.AttestationKeys;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Statements;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.RequestBody;
@@ -11,7 +14,6 @@ import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.InputFiles;
 import io.craton.hsm.ops.cli.command.TextTable;
-import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -169,14 +171,8 @@ public final class AttestCommands {
     }
 
     /** A subcommand of {@code key} that prints a statement. */
-    abstract static class OfKey extends AdminCommand {
-        private final AdminOperation operation;
-
-        @Mixin
-        private TokenLogin login = new TokenLogin();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
+    abstract static class OfKey extends KeyCommand.WithPin {
+        private final Endpoint<Statements.Request, Statements.Signed> endpoint;
 
         @Option(
                 names = "--nonce",
@@ -184,21 +180,13 @@ public final class AttestCommands {
                 description = "The verifier's nonce: 8 to 256 ASCII characters without spaces.")
         private @Nullable String nonce;
 
-        OfKey(AdminOperation operation) {
-            this.operation = operation;
+        OfKey(Endpoint<Statements.Request, Statements.Signed> endpoint) {
+            this.endpoint = endpoint;
         }
 
         @Override
-        public final Integer call() throws CliException {
-            key.check();
-            return login.within(client(), (client, session) -> {
-                try (RequestBody body = new RequestBody()) {
-                    Optional.ofNullable(nonce).ifPresent(it -> body.put("nonce", it));
-                    JsonNode signed = client.send(operation, body, session, key.handle(client, session));
-                    print(signed, () -> signed.path("statement").asText());
-                    return ExitCode.OK;
-                }
-            });
+        final int run(SelectedKey key) throws CliException {
+            return show(key.call(endpoint, new Statements.Request(nonce)), Statements.Signed::statement);
         }
     }
 
@@ -211,7 +199,7 @@ public final class AttestCommands {
             })
     static final class Attest extends OfKey {
         Attest() {
-            super(AdminOperation.KEY_ATTEST);
+            super(KeyApi.ATTEST);
         }
     }
 
@@ -224,7 +212,7 @@ public final class AttestCommands {
             })
     static final class UsageStatement extends OfKey {
         UsageStatement() {
-            super(AdminOperation.KEY_USAGE_STATEMENT);
+            super(KeyApi.USAGE_STATEMENT);
         }
     }
 }

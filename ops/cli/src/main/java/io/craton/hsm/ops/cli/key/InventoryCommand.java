@@ -7,12 +7,12 @@ import io.craton.hsm.formats.inventory.InventoryReport;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.QueryText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,16 +65,18 @@ final class InventoryCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
-        return login.hasPinFile() ? login.within(client(), (client, _) -> report(client)) : report(client());
+        return login.hasPinFile() ? login.within(client(), (client, _) -> inventory(client)) : inventory(client());
     }
 
-    private int report(AdminClient client) throws CliException {
-        StringJoiner query = new StringJoiner("&", AdminOperation.KEY_INVENTORY.pathWith() + "?", "").add("limit=1000");
-        ObjectCommands.Search.add(query, "slot", login.isGiven() ? Integer.toString(login.slot(client)) : null);
-        ObjectCommands.Search.add(query, "policies", policies.isEmpty() ? null : String.join(",", policies));
-        ObjectCommands.Search.add(query, "maxAgeDays", maxAgeDays == null ? null : maxAgeDays.toString());
-        ObjectCommands.Search.add(query, "unusedDays", unusedDays == null ? null : unusedDays.toString());
-        InventoryReport report = new InventoryReport(client.get(query.toString()));
+    private int inventory(AdminClient client) throws CliException {
+        String query = AdminOperation.KEY_INVENTORY.pathWith() + "?"
+                + new QueryText()
+                        .put("limit", 1_000)
+                        .put("slot", login.isGiven() ? login.slot(client) : null)
+                        .put("policies", policies.isEmpty() ? null : String.join(",", policies))
+                        .put("maxAgeDays", maxAgeDays)
+                        .put("unusedDays", unusedDays);
+        InventoryReport report = new InventoryReport(client.get(query));
         while (report.next().isPresent()) {
             report.add(client.get(query + "&cursor=" + encoded(report.next().get())));
         }

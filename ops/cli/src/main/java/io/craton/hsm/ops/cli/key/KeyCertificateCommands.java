@@ -1,30 +1,19 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.key.Certificates;
+import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
-import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.TokenLogin;
-import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The subcommands of {@code key} that sign a certificate request or a certificate. */
 final class KeyCertificateCommands {
     private KeyCertificateCommands() {}
 
-    /** Sends the names, and prints one field of the response. */
-    abstract static class Signing extends AdminCommand {
-        @Mixin
-        private TokenLogin login = new TokenLogin();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
-
+    /** The names in a request or certificate. */
+    abstract static class Signing extends KeyCommand.WithPin {
         @Option(
                 names = "--subject",
                 required = true,
@@ -38,14 +27,13 @@ final class KeyCertificateCommands {
                 description = "Subject alternative name: a DNS name, IP address, email address or URI. Repeatable.")
         private List<String> names = new ArrayList<>();
 
-        final int sign(AdminOperation operation, RequestBody body, String field) throws CliException {
-            key.check();
-            body.put("subject", subject).put("names", String.join(" ", names));
-            return login.within(client(), (client, session) -> {
-                JsonNode signed = client.send(operation, body, session, key.handle(client, session));
-                print(signed, () -> signed.path(field).asText());
-                return ExitCode.OK;
-            });
+        final String subject() {
+            return subject;
+        }
+
+        /** A URI may contain commas. */
+        final String names() {
+            return String.join(" ", names);
         }
     }
 
@@ -58,10 +46,8 @@ final class KeyCertificateCommands {
             })
     static final class Csr extends Signing {
         @Override
-        public Integer call() throws CliException {
-            try (RequestBody body = new RequestBody()) {
-                return sign(AdminOperation.KEY_CSR, body, "csr");
-            }
+        int run(SelectedKey key) throws CliException {
+            return show(key.call(KeyApi.CSR, new Certificates.CsrRequest(subject(), names())), Certificates.Csr::csr);
         }
     }
 
@@ -83,10 +69,10 @@ final class KeyCertificateCommands {
         private boolean authority;
 
         @Override
-        public Integer call() throws CliException {
-            try (RequestBody body = new RequestBody().put("days", days).put("authority", authority)) {
-                return sign(AdminOperation.KEY_SELF_SIGN, body, "certificate");
-            }
+        int run(SelectedKey key) throws CliException {
+            return show(
+                    key.call(KeyApi.SELF_SIGN, new Certificates.SelfSign(subject(), names(), days, authority)),
+                    Certificates.SelfSigned::certificate);
         }
     }
 }

@@ -1,18 +1,23 @@
 package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.key.CertificateEntry;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyList;
+import io.craton.hsm.ops.api.key.KeySearch;
+import io.craton.hsm.ops.api.key.ObjectList;
+import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.ClusterText;
-import io.craton.hsm.ops.cli.command.Confirmation;
-import io.craton.hsm.ops.cli.command.Paging;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +38,7 @@ import picocli.CommandLine.Option;
             KeyCertificateCommands.SelfSign.class,
             AttestCommands.Attest.class,
             AttestCommands.UsageStatement.class,
-            ObjectCommands.Generate.class,
+            KeyGenerateCommand.class,
             KeyImportCommand.class,
             KeyExportCommand.class,
             KeyStateCommands.Show.class,
@@ -41,7 +46,8 @@ import picocli.CommandLine.Option;
             KeyStateCommands.Activate.class,
             KeyStateCommands.Deactivate.class,
             KeyStateCommands.Compromise.class,
-            KeyCommands.Destroy.class,
+            KeyDeletionCommands.Destroy.class,
+            KeyDeletionCommands.class,
             RotationCommands.Rotate.class,
             RotationCommands.Versions.class,
             RotationCommands.class,
@@ -51,7 +57,7 @@ import picocli.CommandLine.Option;
         })
 public final class KeyCommands {
     static final String USAGE_HELP =
-            "What the key is for: sign, encrypt, wrap or derive, or several with commas (default: depends on the key type).";
+            "What the key is for: sign, encrypt, wrap, derive or encapsulate, or several with commas (default: depends on the key type).";
 
     private KeyCommands() {}
 
@@ -63,6 +69,8 @@ public final class KeyCommands {
                 "Example: craton-admin key list --token payments --unused-days 90"
             })
     static final class ListKeys extends AdminCommand {
+        private static final String EDWARDS = "ec-edwards";
+
         @Mixin
         private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
 
@@ -84,7 +92,8 @@ public final class KeyCommands {
         @Option(
                 names = "--state",
                 paramLabel = "STATE",
-                description = "pre-active, active, suspended, deactivated, compromised, no-usage or not-approved.")
+                description =
+                        "pre-active, active, suspended, deactivated, compromised, no-usage, not-approved, exhausted or blocked.")
         private @Nullable String state;
 
         @Option(
@@ -100,7 +109,12 @@ public final class KeyCommands {
                         "label (default), algorithm, id, state, created, last-used or uses. A leading minus reverses the order: --sort=-uses.")
         private @Nullable String sort;
 
-        @Option(names = "--limit", paramLabel = "N", description = "Maximum number of keys, up to 1000 (default).")
+        @Option(
+                names = "--objects",
+                description = "List each PKCS#11 object, oldest first. --kind is then an object class.")
+        private boolean asObjects;
+
+        @Option(names = "--limit", paramLabel = "N", description = "Maximum number of entries, up to 1000 (default).")
         private int limit = 1_000;
 
         @Option(names = "--cursor", paramLabel = "TEXT", description = "Continue an earlier listing from this cursor.")
@@ -108,47 +122,42 @@ public final class KeyCommands {
 
         @Override
         public Integer call() throws CliException {
-            StringJoiner query = new StringJoiner("&", "?", "").add("limit=" + limit);
-            ObjectCommands.Search.add(query, "search", search);
-            ObjectCommands.Search.add(query, "kind", kind);
-            ObjectCommands.Search.add(query, "keyType", keyType);
-            ObjectCommands.Search.add(query, "usage", usage);
-            ObjectCommands.Search.add(query, "state", state);
-            ObjectCommands.Search.add(query, "unusedDays", unusedDays == null ? null : unusedDays.toString());
-            ObjectCommands.Search.add(query, "sort", sort);
-            ObjectCommands.Search.add(query, "cursor", cursor);
-            return login.within(
-                    client(), (client, session) -> show(client.get(AdminOperation.KEY_LIST.pathWith(session) + query)));
+            if (asObjects && (usage != null || state != null || unusedDays != null || sort != null)) {
+                throw new CliException(ExitCode.USAGE, "the filters for --objects are --search, --kind and --type");
+            }
+            return login.within(client(), asObjects ? this::objects : this::keys);
         }
 
-        private int show(JsonNode found) {
-            print(found, () -> KeyText.list(found.path("keys")));
-            new Paging().noteIfTruncated(this, found);
-            if (found.path("truncated").asBoolean()) {
+        private int keys(AdminClient client, String session) throws CliException {
+            KeySearch filter = new KeySearch(search, kind, keyType, usage, state, unusedDays, sort, cursor, limit);
+            Response<KeyList> found = client.call(KeyApi.LIST, filter, session);
+            show(found, KeyText::list);
+            if (found.value().truncated()) {
                 note("The token has too many objects, so only the oldest were examined. Use --search to find others.");
             }
-            return ExitCode.OK;
-        }
-    }
-
-    /** A command that works on the details of one key. */
-    abstract static class OfKey extends AdminCommand {
-        @Mixin
-        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
-
-        @Override
-        public final Integer call() throws CliException {
-            key.check();
-            return login.within(client(), (client, session) -> run(client, session, key.details(client, session)));
+            return notes(
+                    found.value().next(), found.value().keys().stream().anyMatch(it -> EDWARDS.equals(it.keyType())));
         }
 
-        abstract int run(AdminClient client, String session, JsonNode details) throws CliException;
+        private int objects(AdminClient client, String session) throws CliException {
+            ObjectSearch filter = new ObjectSearch(null, search, null, kind, keyType, cursor, limit);
+            Response<ObjectList> found = client.call(KeyApi.LIST_OBJECTS, filter, session);
+            show(found, KeyText::objects);
+            return notes(
+                    found.value().next(),
+                    found.value().objects().stream().anyMatch(it -> EDWARDS.equals(it.keyType())));
+        }
 
-        final int printField(JsonNode details, String field, String text) {
-            print(JsonNodeFactory.instance.objectNode().set(field, details.get(field)), () -> text);
+        private int notes(@Nullable String next, boolean hasEdwardsKey) {
+            if (next != null) {
+                note("More entries are available; continue with --cursor " + next);
+            }
+            // A libp11 bug that affects every PKCS#11 module: it stops at the first public key that it cannot parse.
+            if (hasEdwardsKey) {
+                note(
+                        "The token has an Ed25519 key. OpenSSL's PKCS#11 engine (libp11) cannot find any key on such a token."
+                                + " Keep Ed25519 keys on a separate token (docs/operate/clients.md).");
+            }
             return ExitCode.OK;
         }
     }
@@ -160,11 +169,15 @@ public final class KeyCommands {
                 "",
                 "Example: craton-admin key show --token payments signing"
             })
-    static final class Show extends OfKey {
+    static final class Show extends KeyCommand.OrPublic {
+        @Option(
+                names = "--attributes",
+                description = "Show the PKCS#11 attributes of its objects instead, except sensitive values.")
+        private boolean asAttributes;
+
         @Override
-        int run(AdminClient client, String session, JsonNode details) {
-            print(details, () -> KeyText.details(details));
-            return ExitCode.OK;
+        int run(SelectedKey key) {
+            return show(key.found(), asAttributes ? KeyText::attributes : KeyText::details);
         }
     }
 
@@ -175,22 +188,25 @@ public final class KeyCommands {
                 "",
                 "Example: craton-admin key public-key --token payments --public signing > signing.pem"
             })
-    static final class PublicKey extends OfKey {
+    static final class PublicKey extends KeyCommand.OrPublic {
         @Option(names = "--openssh", description = "Print a line for authorized_keys, with the label as its comment.")
         private boolean forOpenSsh;
 
         @Override
-        int run(AdminClient client, String session, JsonNode details) throws CliException {
-            if (!details.has("publicKey")) {
-                throw new CliException(ExitCode.FAILED, "this key has no public key");
+        int run(SelectedKey key) throws CliException {
+            String pem = key.details().publicKey();
+            String line = key.details().openSshKey();
+            if (pem == null) {
+                throw new CliException(ExitCode.FAILED, "the " + key.words() + " has no public key");
             }
-            if (forOpenSsh && !details.has("openSshKey")) {
+            if (forOpenSsh && line == null) {
                 throw new CliException(ExitCode.FAILED, "OpenSSH supports only RSA, Ed25519, P-256, P-384 and P-521");
             }
             return forOpenSsh
-                    ? printField(
-                            details, "openSshKey", details.path("openSshKey").asText() + System.lineSeparator())
-                    : printField(details, "publicKey", details.path("publicKey").asText());
+                    ? show(
+                            Response.of(Map.of("openSshKey", Objects.requireNonNull(line))),
+                            _ -> line + System.lineSeparator())
+                    : show(Response.of(Map.of("publicKey", pem)), _ -> pem);
         }
     }
 
@@ -201,43 +217,16 @@ public final class KeyCommands {
                 "",
                 "Example: craton-admin key certificates --token payments --public signing"
             })
-    static final class Certificates extends OfKey {
+    static final class Certificates extends KeyCommand.OrPublic {
         @Override
-        int run(AdminClient client, String session, JsonNode details) throws CliException {
-            if (details.path("certificates").isEmpty()) {
-                throw new CliException(ExitCode.FAILED, "this key has no certificate");
+        int run(SelectedKey key) throws CliException {
+            List<CertificateEntry> found = key.details().certificates();
+            if (found.isEmpty()) {
+                throw new CliException(ExitCode.FAILED, "the " + key.words() + " has no certificate");
             }
-            return printField(
-                    details,
-                    "certificates",
-                    ClusterText.stream(details.path("certificates"))
-                            .map(it -> it.path("pem").asText())
-                            .collect(Collectors.joining()));
-        }
-    }
-
-    @Command(
-            name = "destroy",
-            description = {
-                "Destroy a key permanently, with its public key and certificates.",
-                "",
-                "Example: craton-admin key destroy --token payments old-signing"
-            })
-    static final class Destroy extends OfKey {
-        @Mixin
-        private Confirmation confirmation = new Confirmation();
-
-        @Override
-        int run(AdminClient client, String session, JsonNode details) throws CliException {
-            confirmation.require(() -> details.path("loss").asText());
-            List<String> objects = ClusterText.stream(details.path("objects"))
-                    .map(it -> it.path("object").asText())
-                    .toList();
-            String others = objects.size() == 1 ? "" : "?with=" + String.join(",", objects.subList(1, objects.size()));
-            return done(
-                    client.delete(AdminOperation.OBJECT_DESTROY.pathWith(session, objects.getFirst()) + others),
-                    "Key destroyed (" + (objects.size() == 1 ? "object " : "objects ") + String.join(", ", objects)
-                            + ").");
+            return show(
+                    Response.of(Map.of("certificates", found)),
+                    _ -> found.stream().map(CertificateEntry::pem).collect(Collectors.joining()));
         }
     }
 

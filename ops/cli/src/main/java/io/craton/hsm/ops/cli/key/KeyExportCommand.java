@@ -1,26 +1,21 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.file.PrivateFile;
-import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
-import io.craton.hsm.ops.cli.client.RequestBody;
-import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.SecretSource;
-import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Writes a key and its certificates to a file, which the node has encrypted. */
@@ -32,19 +27,13 @@ import picocli.CommandLine.Option;
             "",
             "Example: craton-admin key export --token payments signing --format pkcs12 --file signing.p12"
         })
-final class KeyExportCommand extends AdminCommand {
+final class KeyExportCommand extends KeyCommand.WithPin {
     enum Format {
         pem,
         pkcs8,
         pkcs12,
         jks
     }
-
-    @Mixin
-    private TokenLogin login = new TokenLogin();
-
-    @Mixin
-    private KeySelection key = new KeySelection();
 
     @Option(names = "--file", required = true, paramLabel = "FILE", description = "File to create. It must not exist.")
     private Path file = Path.of("");
@@ -62,46 +51,42 @@ final class KeyExportCommand extends AdminCommand {
     private boolean certificatesOnly;
 
     @Override
-    public Integer call() throws CliException {
-        key.check();
+    void check() throws CliException {
         // An approval is used up when the node has answered.
         Path directory = file.toAbsolutePath().getParent();
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) || directory == null || !Files.isWritable(directory)) {
             throw new CliException(ExitCode.USAGE, "--file must be a new file in a directory that you may write to");
         }
-        return login.within(client(), (client, session) -> {
-            JsonNode exported = export(client, session, key.handle(client, session));
-            try {
-                PrivateFile.replace(
-                        file, Base64.getDecoder().decode(exported.path("file").asText()));
-            } catch (IOException e) {
-                throw new CliException(ExitCode.FAILED, "cannot write " + file + ": " + FileErrors.reason(e));
-            }
-            String words = exported.path("words").asText();
-            return done(
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("file", file.toString())
-                            .put("words", words),
-                    words + " Wrote " + file + ".");
-        });
+    }
+
+    @Override
+    int run(SelectedKey key) throws CliException {
+        KeyFiles.Exported exported = export(key);
+        try {
+            PrivateFile.replace(file, Base64.getDecoder().decode(exported.file()));
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot write " + file + ": " + FileErrors.reason(e));
+        }
+        return report(
+                Response.of(new KeyFiles.Exported(file.toString(), exported.words())),
+                it -> it.words() + " Wrote " + file + ".");
     }
 
     /** Prompts for a password only after the node has found that the key can be exported. */
-    private JsonNode export(AdminClient client, String session, String handle) throws CliException {
-        try (RequestBody body = new RequestBody()) {
-            body.put("format", format.name().toLowerCase(Locale.ROOT)).put("certificatesOnly", certificatesOnly);
-            if (passwordFile == null) {
-                try {
-                    return client.send(AdminOperation.KEY_EXPORT, body, session, handle);
-                } catch (CliException e) {
-                    if (!e.hasKind("password-needed")) {
-                        throw e;
-                    }
+    private KeyFiles.Exported export(SelectedKey key) throws CliException {
+        if (passwordFile == null) {
+            try {
+                return key.call(KeyApi.EXPORT, new KeyFiles.Export(format.name(), null, certificatesOnly))
+                        .value();
+            } catch (CliException e) {
+                if (!e.hasKind("password-needed")) {
+                    throw e;
                 }
             }
-            body.take("password", SecretSource.readNew(passwordFile, "Password of the file", "--password-file"));
-            return client.send(AdminOperation.KEY_EXPORT, body, session, handle);
+        }
+        try (Pin password = new Pin(SecretSource.readNew(passwordFile, "Password of the file", "--password-file"))) {
+            return key.call(KeyApi.EXPORT, new KeyFiles.Export(format.name(), password, certificatesOnly))
+                    .value();
         }
     }
 }

@@ -1,12 +1,14 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.RequestFields;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -17,7 +19,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,10 +31,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import keys and certificates from PEM, DER, PKCS#7, PKCS#8, PKCS#12, OpenSSH or a Java keystore.",
+            "Import keys and certificates from PEM, DER, PKCS#7, PKCS#8, PKCS#12, OpenSSH or a Java keystore, or migrate a whole token with --from.",
             "A key becomes private, sensitive and not extractable, and a private key gets a public key object. A certificate gets the label and ID of its key. Aliases become labels.",
             "",
-            "Example: craton-admin key import --token payments --label signing key.pem"
+            "Example: craton-admin key import --token payments --label signing key.pem",
+            "Example: craton-admin key import --token payments --from softhsm /var/lib/softhsm/tokens --dry-run",
+            "Example: craton-admin key import --token payments --from pkcs11 /opt/vendor/lib/pkcs11.so --source-token old"
         })
 final class KeyImportCommand extends AdminCommand {
     /** In Base64, it leaves room for the other fields in a request of 64 KiB. */
@@ -40,8 +45,13 @@ final class KeyImportCommand extends AdminCommand {
     @Mixin
     private TokenLogin login = new TokenLogin();
 
-    @Parameters(paramLabel = "FILE", description = "File to import, or - for standard input.")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "File to import, or - for standard input. With --from: the directory or module.")
     private String file = "";
+
+    @Mixin
+    private TokenMigration migration = new TokenMigration();
 
     @Option(names = "--label", paramLabel = "TEXT", description = "Label. Required for a new key without an alias.")
     private @Nullable String label;
@@ -75,47 +85,54 @@ final class KeyImportCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
+        if (migration.isWanted()) {
+            if (exportable
+                    || Stream.of(label, id, usage, alias, passwordFile, keyPasswordFile)
+                            .anyMatch(Objects::nonNull)) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        "a migration keeps the names and attributes of all objects, so --from takes no options for files");
+            }
+            return migration.run(this, login, Path.of(file), dryRun);
+        }
         return login.within(client(), (client, session) -> {
-            try (RequestBody body = new RequestBody()) {
-                addSecrets(body);
-                Optional.ofNullable(label).ifPresent(it -> body.put("label", it));
-                Optional.ofNullable(id).ifPresent(it -> body.put("id", it));
-                Optional.ofNullable(usage).ifPresent(it -> body.put("usage", it));
-                Optional.ofNullable(alias).ifPresent(it -> body.put("alias", it));
-                if (exportable) {
-                    body.put("exportable", true);
-                }
-                JsonNode imported = send(client, session, body);
-                print(imported, () -> text(imported));
-                return ExitCode.OK;
+            try (Pin password = password(passwordFile, "Password of the file", "--password-file");
+                    Pin keyPassword = password(keyPasswordFile, "Password of the keys", "--key-password-file");
+                    Pin content = content()) {
+                return show(send(client, session, content, password, keyPassword), this::text);
             }
         });
     }
 
     /** Only the node can tell whether the file has a password. */
-    private JsonNode send(AdminClient client, String session, RequestBody body) throws CliException {
-        AdminOperation operation = dryRun ? AdminOperation.KEY_IMPORT_CHECK : AdminOperation.KEY_IMPORT;
+    private Response<KeyFiles.Imported> send(
+            AdminClient client, String session, Pin content, @Nullable Pin password, @Nullable Pin keyPassword)
+            throws CliException {
+        KeyFiles.Import request = new KeyFiles.Import(
+                null, content, password, keyPassword, alias, label, id, usage, exportable ? true : null, null);
         try {
-            return client.send(operation, body, session);
+            return client.call(dryRun ? KeyApi.CHECK_IMPORT : KeyApi.IMPORT, request, session);
         } catch (CliException e) {
-            if (!e.hasKind("password-needed")) {
+            if (password != null || !e.hasKind("password-needed")) {
                 throw e;
             }
-            body.take("password", SecretSource.read(null, "Password of the file", "--password-file"));
-            return client.send(operation, body, session);
+            try (Pin typed = new Pin(SecretSource.read(null, "Password of the file", "--password-file"))) {
+                return send(client, session, content, typed, keyPassword);
+            }
         }
     }
 
-    private void addSecrets(RequestBody body) throws CliException {
-        if (passwordFile != null) {
-            body.take("password", SecretSource.read(passwordFile, "Password of the file", "--password-file"));
-        }
-        if (keyPasswordFile != null) {
-            body.take("keyPassword", SecretSource.read(keyPasswordFile, "Password of the keys", "--key-password-file"));
-        }
+    private static @Nullable Pin password(@Nullable String from, String name, String option) throws CliException {
+        return from == null ? null : new Pin(SecretSource.read(from, name, option));
+    }
+
+    private Pin content() throws CliException {
         byte[] content = read();
-        body.base64("file", content);
-        Arrays.fill(content, (byte) 0);
+        try {
+            return RequestFields.base64(content);
+        } finally {
+            Arrays.fill(content, (byte) 0);
+        }
     }
 
     private byte[] read() throws CliException {
@@ -134,18 +151,18 @@ final class KeyImportCommand extends AdminCommand {
     }
 
     /** The sentence names the objects of a small file. */
-    private String text(JsonNode imported) {
-        String sentence = PlainText.of(imported.path("words").asText()) + "\n";
-        if (!dryRun && imported.path("entries").size() <= 4) {
+    private String text(KeyFiles.Imported imported) {
+        String sentence = PlainText.of(imported.words()) + "\n";
+        if (!dryRun && imported.entries().size() <= 4) {
             return sentence;
         }
         TextTable table = new TextTable("RESULT", "CLASS", "ALGORITHM", "LABEL");
-        for (JsonNode entry : imported.path("entries")) {
+        for (KeyFiles.ImportedEntry entry : imported.entries()) {
             table.row(
-                    entry.path("present").asBoolean() ? "present" : dryRun ? "importable" : "imported",
-                    entry.path("objectClass").asText(),
-                    entry.path("algorithm").asText(),
-                    entry.path("label").asText());
+                    entry.present() ? "present" : dryRun ? "importable" : "imported",
+                    entry.objectClass(),
+                    entry.algorithm(),
+                    entry.label());
         }
         return table + "\n" + sentence;
     }

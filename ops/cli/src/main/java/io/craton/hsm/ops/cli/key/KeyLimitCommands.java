@@ -1,14 +1,14 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyLimitView;
+import io.craton.hsm.ops.api.key.LimitRemoval;
+import io.craton.hsm.ops.api.key.LimitRequest;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
-import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
-import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,21 +33,10 @@ final class KeyLimitCommands {
                 "",
                 "Example: craton-admin key limit show --token payments signing"
             })
-    static final class Show extends AdminCommand {
-        @Mixin
-        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
-
+    static final class Show extends KeyCommand.OrPublic {
         @Override
-        public Integer call() throws CliException {
-            key.check();
-            return login.within(client(), (client, session) -> {
-                JsonNode limits = client.call(AdminOperation.KEY_LIMIT_SHOW, session, key.handle(client, session));
-                print(limits, () -> text(limits));
-                return ExitCode.OK;
-            });
+        int run(SelectedKey key) throws CliException {
+            return show(key.call(KeyApi.SHOW_LIMITS, new Nothing()), it -> text(key, it));
         }
     }
 
@@ -60,13 +49,7 @@ final class KeyLimitCommands {
                 "Example: craton-admin key limit set --token payments signing --operation sign --total 10000 --per-day 500",
                 "Example: craton-admin key limit set --token payments signing --operation sign --used 7200 --used-today 90"
             })
-    static final class SetLimit extends AdminCommand {
-        @Mixin
-        private TokenLogin login = new TokenLogin();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
-
+    static final class SetLimit extends KeyCommand.WithPin {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
@@ -95,30 +78,19 @@ final class KeyLimitCommands {
         private @Nullable Long usedToday;
 
         @Override
-        public Integer call() throws CliException {
-            key.check();
-            if (total == null && perDay == null && used == null && usedToday == null) {
-                throw new CliException(ExitCode.USAGE, "specify --total, --per-day, --used or --used-today");
-            }
+        int run(SelectedKey key) throws CliException {
             if (used != null || usedToday != null) {
-                confirmation.require(() -> "A count can never be lowered again.");
+                confirmation.require(() -> "The counts of the " + key.words() + " can never be lowered again.");
             }
-            return login.within(client(), (client, session) -> {
-                try (RequestBody body = new RequestBody().put("operation", operation)) {
-                    put(body, "total", total);
-                    put(body, "perDay", perDay);
-                    put(body, "used", used);
-                    put(body, "usedToday", usedToday);
-                    return done(
-                            client.send(AdminOperation.KEY_LIMIT_SET, body, session, key.handle(client, session)),
-                            "Limit set.");
-                }
-            });
+            return report(
+                    key.call(KeyApi.SET_LIMIT, new LimitRequest(operation, total, perDay, used, usedToday)),
+                    _ -> "Limit set for the " + key.words() + ".");
         }
 
-        private static void put(RequestBody body, String field, @Nullable Long value) {
-            if (value != null) {
-                body.put(field, value);
+        @Override
+        void check() throws CliException {
+            if (total == null && perDay == null && used == null && usedToday == null) {
+                throw new CliException(ExitCode.USAGE, "specify --total, --per-day, --used or --used-today");
             }
         }
     }
@@ -130,13 +102,7 @@ final class KeyLimitCommands {
                 "",
                 "Example: craton-admin key limit remove --token payments signing --operation sign --period day"
             })
-    static final class Remove extends AdminCommand {
-        @Mixin
-        private TokenLogin login = new TokenLogin();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
-
+    static final class Remove extends KeyCommand.WithPin {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
@@ -147,51 +113,36 @@ final class KeyLimitCommands {
         private @Nullable String period;
 
         @Override
-        public Integer call() throws CliException {
-            key.check();
-            confirmation.require(
-                    () -> "Uses without a limit are not counted, and a key without limits may be copied or wrapped.");
-            String query = "?operation=" + encoded(operation) + (period == null ? "" : "&period=" + encoded(period));
-            return login.within(
-                    client(),
-                    (client, session) -> done(
-                            client.delete(AdminOperation.KEY_LIMIT_REMOVE.pathWith(session, key.handle(client, session))
-                                    + query),
-                            "Limit removed."));
+        int run(SelectedKey key) throws CliException {
+            confirmation.require(() -> "This removes a limit of the " + key.words()
+                    + ". Uses without a limit are not counted, and a key without limits may be copied or wrapped.");
+            return report(
+                    key.call(KeyApi.REMOVE_LIMIT, new LimitRemoval(operation, period)),
+                    _ -> "Limit removed from the " + key.words() + ".");
         }
     }
 
-    static String text(JsonNode view) {
-        if (view.path("limits").isEmpty() && !view.has("oneTimeKeys")) {
-            return "This key has no usage limits.\n";
+    private static String text(SelectedKey key, KeyLimitView view) {
+        KeyLimitView.OneTimeKeys oneTime = view.oneTimeKeys();
+        if (view.limits().isEmpty() && oneTime == null) {
+            return PlainText.of("The " + key.words() + " has no usage limits.") + "\n";
         }
         TextTable table = new TextTable("OPERATION", "PERIOD", "LIMIT", "USED", "RESERVED", "LEFT", "STATUS");
-        view.path("limits")
-                .forEach(limit -> row(
-                        table,
-                        limit.path("operation").asText(),
-                        limit.path("period").asText(),
-                        limit,
-                        "blocked until you set the count"));
-        if (view.has("oneTimeKeys")) {
-            row(table, "sign", "one-time keys", view.path("oneTimeKeys"), "blocked permanently");
+        for (KeyLimitView.LimitEntry it : view.limits()) {
+            String status = it.blocked() ? "blocked until you set the count" : status(it.left() == 0);
+            table.row(
+                    KeyText.cells(it.operation(), it.period(), it.max(), it.used(), it.reserved(), it.left(), status));
         }
-        return table
-                + (view.path("unlimited").isEmpty()
-                        ? ""
-                        : "\nNo limit: " + ClusterText.joined(view.path("unlimited")) + "\n");
+        if (oneTime != null) {
+            String status = oneTime.blocked()
+                    ? "blocked permanently"
+                    : status(oneTime.left().equals("0"));
+            table.row("sign", "one-time keys", oneTime.max(), oneTime.used(), "", oneTime.left(), status);
+        }
+        return table + (view.unlimited().isEmpty() ? "" : "\nNo limit: " + String.join(", ", view.unlimited()) + "\n");
     }
 
-    private static void row(TextTable table, String operation, String period, JsonNode limit, String blocked) {
-        String left = limit.path("left").asText();
-        String open = left.equals("0") ? "reached" : "ok";
-        table.row(
-                operation,
-                period,
-                limit.path("max").asText(),
-                limit.path("used").asText(),
-                limit.path("reserved").asText(),
-                left,
-                limit.path("blocked").asBoolean() ? blocked : open);
+    private static String status(boolean isReached) {
+        return isReached ? "reached" : "ok";
     }
 }

@@ -1,14 +1,14 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.program.ExitCode;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,7 +18,10 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments that select one key of a token. */
 final class KeySelection {
-    @Parameters(paramLabel = "LABEL", arity = "0..1", description = "Label of the key.")
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..1",
+            description = "Name of the key, or NAME.vN for an earlier or staged version.")
     private @Nullable String label;
 
     @Option(names = "--id", paramLabel = "HEX", description = "Select the key by its ID (CKA_ID).")
@@ -30,10 +33,13 @@ final class KeySelection {
     /** Call before asking for a PIN. */
     void check() throws CliException {
         if (Stream.of(label, id, handle).filter(Objects::nonNull).count() != 1) {
-            throw new CliException(ExitCode.USAGE, "specify exactly one of LABEL, --id and --handle");
+            throw new CliException(ExitCode.USAGE, "specify exactly one of NAME, --id and --handle");
         }
         if (handle != null && !handle.matches("\\d{1,20}")) {
             throw new CliException(ExitCode.USAGE, "--handle must be a number");
+        }
+        if (id != null && !id.matches("(\\p{XDigit}{2})+")) {
+            throw new CliException(ExitCode.USAGE, "--id must be an even number of hexadecimal digits");
         }
     }
 
@@ -42,33 +48,16 @@ final class KeySelection {
         return Optional.ofNullable(handle);
     }
 
-    JsonNode details(AdminClient client, String session) throws CliException {
-        return client.call(AdminOperation.KEY_SHOW, session, handle(client, session));
-    }
-
-    String handle(AdminClient client, String session) throws CliException {
-        if (handle != null) {
-            return handle;
-        }
-        String field = label == null ? "id" : "label";
-        String wanted = label == null ? Objects.requireNonNull(id).toLowerCase(Locale.ROOT) : label;
-        JsonNode found = client.get(
-                AdminOperation.KEY_LIST.pathWith(session) + "?limit=1000&search=" + AdminCommand.encoded(wanted));
-        if (found.has("next") || found.path("truncated").asBoolean()) {
-            throw new CliException(ExitCode.FAILED, "too many keys have a similar " + field + "; use --handle");
-        }
-        List<String> handles = ClusterText.stream(found.path("keys"))
-                .filter(key -> key.path(field).asText().equals(wanted))
-                .map(key -> key.path("key").asText())
-                .toList();
-        if (handles.size() == 1) {
-            return handles.getFirst();
-        }
-        throw new CliException(
-                ExitCode.FAILED,
-                handles.isEmpty()
-                        ? "no key has the " + field + " \"" + wanted + "\""
-                        : "several keys have this " + field + "; use --handle with one of "
-                                + String.join(", ", handles));
+    /** Looks the key up. If several keys match, the failure lists them. */
+    SelectedKey find(AdminClient client, String session) throws CliException {
+        String selector = handle != null
+                ? handle
+                : (id != null
+                                ? new KeySelector.WithId(Octets.ofHex(id))
+                                : KeySelector.name(Objects.requireNonNull(label)))
+                        .text();
+        Response<KeyDetails> found = client.call(KeyApi.SHOW, new Nothing(), session, selector);
+        return new SelectedKey(
+                client, session, handle == null ? found.value().key().key() : handle, found);
     }
 }

@@ -1,15 +1,20 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.KeyStateView;
+import io.craton.hsm.ops.api.key.StateChanged;
+import io.craton.hsm.ops.api.key.StateRequest;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,24 +24,23 @@ final class KeyStateCommands {
     private KeyStateCommands() {}
 
     /** A state with the token's record of it, in one line. */
-    static String describe(String state, JsonNode record) {
+    static String describe(String state, @Nullable KeyStateView record) {
         StringBuilder text = new StringBuilder(state);
-        if (record.has("changedTo")) {
+        if (record != null && record.changedTo() != null) {
             text.append("; set to %s at %s by %s: %s"
-                    .formatted(
-                            record.path("changedTo").asText(),
-                            record.path("changedAt").asText(),
-                            record.path("changedBy").asText(),
-                            record.path("reason").asText()));
+                    .formatted(record.changedTo(), record.changedAt(), record.changedBy(), record.reason()));
         }
-        if (record.has("deactivatesAt")) {
-            text.append("; deactivated from %s: %s"
-                    .formatted(
-                            record.path("deactivatesAt").asText(),
-                            record.path("deactivationReason").asText()));
+        if (record != null && record.deactivatesAt() != null) {
+            text.append("; deactivated from %s: %s".formatted(record.deactivatesAt(), record.deactivationReason()));
         }
         return text.toString();
     }
+
+    /**
+     * @param words names the key and its token
+     * @param entry present if the token was opened with its PIN
+     */
+    record Target(AdminClient client, int slot, String handle, String words, Optional<KeyEntry> entry) {}
 
     abstract static class OfKey extends AdminCommand {
         @Mixin
@@ -52,15 +56,20 @@ final class KeyStateCommands {
             int slot = login.slot(client);
             Optional<String> handle = key.givenHandle();
             return handle.isPresent() && !login.hasPinFile()
-                    ? run(client, slot, handle.get(), Optional.empty())
+                    ? run(new Target(
+                            client,
+                            slot,
+                            handle.get(),
+                            "key with handle " + handle.get() + " in " + login.describe(client),
+                            Optional.empty()))
                     : login.within(client, (_, session) -> {
-                        JsonNode details = key.details(client, session);
-                        return run(client, slot, details.at("/key/key").asText(), Optional.of(details));
+                        SelectedKey found = key.find(client, session);
+                        KeyEntry entry = found.details().key();
+                        return run(new Target(client, slot, entry.key(), found.words(), Optional.of(entry)));
                     });
         }
 
-        /** @param details present if the token was opened with its PIN */
-        abstract int run(AdminClient client, int slot, String handle, Optional<JsonNode> details) throws CliException;
+        abstract int run(Target target) throws CliException;
     }
 
     @Command(
@@ -72,14 +81,27 @@ final class KeyStateCommands {
             })
     static final class Show extends OfKey {
         @Override
-        int run(AdminClient client, int slot, String handle, Optional<JsonNode> details) throws CliException {
-            ObjectNode record = (ObjectNode) client.call(AdminOperation.KEY_SHOW_STATE, slot, handle);
-            details.ifPresent(it -> record.set("state", it.at("/key/state")));
-            String state = record.path("state").asText();
-            if (details.isEmpty() && state.equals("active")) {
-                note("Without the PIN, the dates of a private key and the original of a copy are not considered.");
+        int run(Target target) throws CliException {
+            KeyStateView it = target.client()
+                    .call(KeyApi.SHOW_STATE, new Nothing(), target.slot(), target.handle())
+                    .value();
+            String state = target.entry().map(KeyEntry::state).orElse(it.state());
+            if (target.entry().isEmpty() && state.equals("active")) {
+                note(
+                        "Without the PIN, the limits and dates of a private key and the original of a copy are not considered.");
             }
-            return done(record, describe(state, record));
+            KeyStateView shown = new KeyStateView(
+                    it.key(),
+                    state,
+                    it.changedTo(),
+                    it.changedAt(),
+                    it.changedBy(),
+                    it.reason(),
+                    it.deactivatesAt(),
+                    it.deactivationReason());
+            return report(
+                    Response.of(shown),
+                    _ -> describe(target.entry().map(KeyText::state).orElse(state), shown));
         }
     }
 
@@ -91,21 +113,13 @@ final class KeyStateCommands {
                 description = "Why the state changes. The token and the audit log keep it.")
         private String reason = "";
 
-        final int change(
-                AdminOperation operation, AdminClient client, int slot, String handle, Optional<JsonNode> details)
-                throws CliException {
-            try (RequestBody body = new RequestBody().put("reason", reason)) {
-                JsonNode changed = client.send(operation, body, slot, handle);
-                String objects = changed.path("objects").asText();
-                boolean isSeveral = objects.contains(",");
-                if (details.isEmpty() && !isSeveral) {
-                    note("If this key has a public key, repeat the command with --pin-file to change that too.");
-                }
-                return done(
-                        changed,
-                        "The key is " + changed.path("state").asText() + " on all nodes (object"
-                                + (isSeveral ? "s " : " ") + objects.replace(",", ", ") + ").");
+        final int change(Endpoint<StateRequest, StateChanged> endpoint, Target target) throws CliException {
+            Response<StateChanged> changed =
+                    target.client().call(endpoint, new StateRequest(reason), target.slot(), target.handle());
+            if (target.entry().isEmpty() && !changed.value().objects().contains(",")) {
+                note("If this key has a public key, repeat the command with --pin-file to change that too.");
             }
+            return report(changed, it -> "The " + target.words() + " is " + it.state() + " on all nodes.");
         }
     }
 
@@ -119,9 +133,8 @@ final class KeyStateCommands {
     static final class Suspend extends Change {
 
         @Override
-        int run(AdminClient client, int slot, String handle, Optional<JsonNode> details) throws CliException {
-
-            return change(AdminOperation.KEY_SUSPEND, client, slot, handle, details);
+        int run(Target target) throws CliException {
+            return change(KeyApi.SUSPEND, target);
         }
     }
 
@@ -135,9 +148,8 @@ final class KeyStateCommands {
     static final class Activate extends Change {
 
         @Override
-        int run(AdminClient client, int slot, String handle, Optional<JsonNode> details) throws CliException {
-
-            return change(AdminOperation.KEY_ACTIVATE, client, slot, handle, details);
+        int run(Target target) throws CliException {
+            return change(KeyApi.ACTIVATE, target);
         }
     }
 
@@ -153,9 +165,9 @@ final class KeyStateCommands {
         private Confirmation confirmation = new Confirmation();
 
         @Override
-        int run(AdminClient client, int slot, String handle, Optional<JsonNode> details) throws CliException {
-            confirmation.require(() -> "The key with handle " + handle + " will never sign or encrypt again.");
-            return change(AdminOperation.KEY_DEACTIVATE, client, slot, handle, details);
+        int run(Target target) throws CliException {
+            confirmation.require(() -> "The " + target.words() + " will never sign or encrypt again.");
+            return change(KeyApi.DEACTIVATE, target);
         }
     }
 
@@ -171,9 +183,9 @@ final class KeyStateCommands {
         private Confirmation confirmation = new Confirmation();
 
         @Override
-        int run(AdminClient client, int slot, String handle, Optional<JsonNode> details) throws CliException {
-            confirmation.require(() -> "The key with handle " + handle + " will never sign or encrypt again.");
-            return change(AdminOperation.KEY_COMPROMISE, client, slot, handle, details);
+        int run(Target target) throws CliException {
+            confirmation.require(() -> "The " + target.words() + " will never sign or encrypt again.");
+            return change(KeyApi.COMPROMISE, target);
         }
     }
 }

@@ -1,34 +1,78 @@
 package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.key.KeyDetails;
+import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.KeyList;
+import io.craton.hsm.ops.api.key.ObjectList;
+import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
-import java.util.function.Function;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Formats keys and their statistics. Times are in UTC. */
 final class KeyText {
 
     private KeyText() {}
 
-    static String list(JsonNode keys) {
+    static String list(KeyList list) {
         TextTable table =
                 new TextTable("HANDLE", "LABEL", "KIND", "ALGORITHM", "USAGE", "STATE", "USES", "LAST USED", "BY");
-        for (JsonNode key : keys) {
-            table.row(Stream.of(
-                            texts(key, "key", "label", "kind", "algorithm", "usages"),
-                            new String[] {state(key)},
-                            texts(key, "uses", "lastUsedAt", "lastUsedBy"))
-                    .flatMap(Stream::of)
-                    .toArray(String[]::new));
+        list.keys()
+                .forEach(it -> table.row(cells(
+                        it.key(),
+                        it.label(),
+                        it.kind(),
+                        it.algorithm(),
+                        it.usages(),
+                        state(it),
+                        it.uses(),
+                        it.lastUsedAt(),
+                        it.lastUsedBy())));
+        return table.toString();
+    }
+
+    static String objects(ObjectList list) {
+        TextTable table = new TextTable("OBJECT", "CLASS", "LABEL", "ID", "TYPE", "BITS", "USAGE");
+        list.objects()
+                .forEach(it -> table.row(cells(
+                        it.object(), it.objectClass(), it.label(), it.id(), it.keyType(), it.keyBits(), it.uses())));
+        return table.toString();
+    }
+
+    static String attributes(KeyDetails details) {
+        TextTable table = new TextTable("OBJECT", "CLASS", "ATTRIBUTE", "VALUE");
+        for (ObjectView object : details.objects()) {
+            Objects.requireNonNullElse(object.attributes(), List.<ObjectView.Attribute>of())
+                    .forEach(it -> table.row(cells(object.object(), object.objectClass(), it.type(), it.value())));
         }
         return table.toString();
     }
 
-    private static String state(JsonNode key) {
-        return key.path("state").asText()
-                + (key.has("unusable") ? ", " + key.path("unusable").asText() : "");
+    /** The state, with whatever else prevents or ends the use of the key. */
+    static String state(KeyEntry key) {
+        return key.state()
+                + (key.unusable() == null ? "" : ", " + key.unusable())
+                + (key.deletionAt() == null ? "" : ", deletion scheduled");
+    }
+
+    static String parts(List<ObjectView> objects) {
+        return objects.stream().map(it -> it.objectClass() + " " + it.object()).collect(Collectors.joining(", "));
+    }
+
+    /** The cells of a row. Null is empty, and a list is joined. */
+    static String[] cells(@Nullable Object... values) {
+        return Arrays.stream(values)
+                .map(value -> value instanceof List<?> list
+                        ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                        : Objects.toString(value, ""))
+                .toArray(String[]::new);
     }
 
     static String[] texts(JsonNode row, String... fields) {
@@ -38,75 +82,58 @@ final class KeyText {
                 .toArray(String[]::new);
     }
 
-    static String details(JsonNode details) {
-        StringBuilder text = new StringBuilder(facts(details));
-        if (!details.path("recentUsers").isEmpty()) {
+    static String details(KeyDetails details) {
+        StringJoiner text = new StringJoiner(System.lineSeparator()).add(facts(details));
+        if (!details.recentUsers().isEmpty()) {
             TextTable users = new TextTable("RECENT USER", "KIND", "USES", "LAST USED");
-            details.path("recentUsers").forEach(user -> users.row(texts(user, "name", "kind", "uses", "lastUsedAt")));
+            details.recentUsers().forEach(it -> users.row(cells(it.name(), it.kind(), it.uses(), it.lastUsedAt())));
             TextTable days = new TextTable("DAY (UTC)", "USES");
-            ClusterText.stream(details.path("days"))
-                    .filter(day -> day.path("uses").asLong() > 0)
-                    .forEach(day -> days.row(texts(day, "date", "uses")));
-            text.append(System.lineSeparator())
-                    .append(users)
-                    .append(System.lineSeparator())
-                    .append(days);
+            details.days().stream().filter(it -> it.uses() > 0).forEach(it -> days.row(cells(it.date(), it.uses())));
+            text.add(users.toString()).add(days.toString());
         }
-        if (!details.path("certificates").isEmpty()) {
+        if (!details.certificates().isEmpty()) {
             TextTable table = new TextTable("CERTIFICATE", "SUBJECT", "ISSUER", "EXPIRES", "MATCHES KEY");
-            details.path("certificates")
-                    .forEach(it -> table.row(texts(it, "object", "subject", "issuer", "notAfter", "matchesKey")));
-            text.append(System.lineSeparator()).append(table);
+            details.certificates()
+                    .forEach(it ->
+                            table.row(cells(it.object(), it.subject(), it.issuer(), it.notAfter(), it.matchesKey())));
+            text.add(table.toString());
         }
         return text.toString();
     }
 
-    private static String facts(JsonNode details) {
-        JsonNode key = details.path("key");
+    private static String facts(KeyDetails details) {
+        KeyEntry key = details.key();
         TextTable table = new TextTable("PROPERTY", "VALUE")
-                .row("Label", key.path("label").asText())
-                .row("ID", key.path("id").asText())
-                .row(
-                        "Kind",
-                        (key.path("kind").asText() + " " + key.path("algorithm").asText()).strip())
-                .row(
-                        "Objects",
-                        joined(
-                                details.path("objects"),
-                                ", ",
-                                it -> it.path("objectClass").asText() + " "
-                                        + it.path("object").asText()))
-                .row("Usage", ClusterText.joined(key.path("usages")))
-                .row("Protection", joined(details.path("protection"), " ", JsonNode::asText))
-                .row("State", KeyStateCommands.describe(state(key), details.path("stateRecord")))
-                .row(
+                .row("Token", details.token())
+                .row("Name", key.name())
+                .row(cells("Version", key.version()))
+                .row("Label", key.label())
+                .row("ID", key.id())
+                .row("Kind", (key.kind() + " " + key.algorithm()).strip())
+                .row("Objects", parts(details.objects()))
+                .row(cells("Usage", key.usages()))
+                .row("Protection", String.join(" ", details.protection()))
+                .row("State", KeyStateCommands.describe(state(key), details.stateRecord()));
+        if ("exhausted".equals(key.unusable()) || "blocked".equals(key.unusable())) {
+            table.row("Usage limit", key.unusable() + ", so the operation is refused; see 'key limit show'");
+        }
+        table.row(
                         "Validity",
-                        key.has("validFrom") || key.has("validUntil")
-                                ? key.path("validFrom").asText("any time") + " to "
-                                        + key.path("validUntil").asText("any time")
-                                : "no dates set")
-                .row("Created", event(key, "created", "not recorded"))
-                .row("Last used", event(key, "lastUsed", "no use recorded"))
-                .row("Uses", key.path("uses").asText());
-        if (details.has("permittedUsers")) {
-            table.row(
-                    "Permitted users",
-                    details.path("permittedUsers").isEmpty()
-                            ? "no application"
-                            : joined(details.path("permittedUsers"), ", ", JsonNode::asText));
+                        key.validFrom() == null && key.validUntil() == null
+                                ? "no dates set"
+                                : Objects.toString(key.validFrom(), "any time") + " to "
+                                        + Objects.toString(key.validUntil(), "any time"))
+                .row("Deletion", Objects.toString(key.deletionAt(), "not scheduled"))
+                .row("Created", key.createdAt() == null ? "not recorded" : key.createdAt() + " by " + key.createdBy())
+                .row(
+                        "Last used",
+                        key.lastUsedAt() == null ? "no use recorded" : key.lastUsedAt() + " by " + key.lastUsedBy())
+                .row(cells("Uses", key.uses()));
+        List<String> permitted = details.permittedUsers();
+        if (permitted != null) {
+            table.row("Permitted users", permitted.isEmpty() ? "no application" : String.join(", ", permitted));
         }
         return table.toString();
-    }
-
-    private static String joined(JsonNode values, String separator, Function<JsonNode, String> text) {
-        return ClusterText.stream(values).map(text).collect(Collectors.joining(separator));
-    }
-
-    private static String event(JsonNode key, String prefix, String none) {
-        return key.has(prefix + "At")
-                ? key.path(prefix + "At").asText() + " by "
-                        + key.path(prefix + "By").asText()
-                : none;
     }
 
     static String busiest(JsonNode usage) {

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.query.KeyQuery;
+import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.PeriodOptions;
 import io.craton.hsm.ops.cli.command.QueryText;
 import io.craton.hsm.ops.program.ExitCode;
@@ -83,21 +83,23 @@ final class KeyUsageCommand extends AdminCommand {
             throw new CliException(ExitCode.USAGE, "--keys and --copy need --verify");
         }
         KeyQuery query = query();
-        JsonNode report =
-                verify ? new VerifiedKeyUsage(client(), query, this::progress).run(keyFile, copy) : ask(query);
-        print(report, () -> KeyUsageText.of(report));
-        KeyUsageText.warnings(report).forEach(this::note);
+        VerifiedKeyUsage.Result result = verify
+                ? new VerifiedKeyUsage(client(), query, this::progress).run(keyFile, copy)
+                : new VerifiedKeyUsage.Result(ask(query), null);
+        KeyUsageDocument report = result.report().value();
+        VerifiedKeyUsage.Verification verification = result.verification();
+        show(result.report(), it -> KeyUsageText.of(it, verification));
+        KeyUsageText.warnings(report, verification).forEach(this::note);
         if (verify && keyFile == null) {
             note("The public keys came from the cluster itself. To use the keys that you stored, specify --keys.");
         }
-        if (verify && !report.path("verification").path("verified").asBoolean()) {
+        if (verification != null && !verification.verified()) {
             return ExitCode.FAILED;
         }
-        if (ClusterText.stream(report.path("nodes"))
-                .anyMatch(node -> !node.path("answered").asBoolean())) {
+        if (report.nodes().stream().anyMatch(node -> !node.answered())) {
             return ExitCode.UNAVAILABLE;
         }
-        return report.path("complete").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
+        return report.complete() ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private KeyQuery query() throws CliException {
@@ -117,21 +119,25 @@ final class KeyUsageCommand extends AdminCommand {
         }
     }
 
-    private JsonNode ask(KeyQuery query) throws CliException {
+    private Response<KeyUsageDocument> ask(KeyQuery query) throws CliException {
         AdminClient client = client();
         String path = AdminOperation.AUDIT_KEY_USAGE.path() + "?";
-        JsonNode report = client.get(path
-                + new QueryText()
-                        .put("label", label)
-                        .put("token", token)
-                        .put("slot", slot)
-                        .put("handle", handle)
-                        .put("since", query.since())
-                        .put("until", query.until()));
-        while (report.has("next")) {
-            progress("Reading the audit logs: " + report.path("percent").asInt() + "%");
-            report = client.getPatiently(
-                    path + new QueryText().put("cursor", report.path("next").asText()));
+        Response<KeyUsageDocument> report = Response.read(
+                client.get(path
+                        + new QueryText()
+                                .put("label", label)
+                                .put("token", token)
+                                .put("slot", slot)
+                                .put("handle", handle)
+                                .put("since", query.since())
+                                .put("until", query.until())),
+                KeyUsageDocument.class);
+        while (report.value().next() != null) {
+            progress("Reading the audit logs: " + report.value().percent() + "%");
+            report = Response.read(
+                    client.getPatiently(
+                            path + new QueryText().put("cursor", report.value().next())),
+                    KeyUsageDocument.class);
         }
         return report;
     }

@@ -1,49 +1,53 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.formats.query.KeyUsageDocument;
+import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.cli.key.VerifiedKeyUsage.Verification;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A key usage report for the terminal. */
 final class KeyUsageText {
     private KeyUsageText() {}
 
-    static String of(JsonNode report) {
+    static String of(KeyUsageDocument report, @Nullable Verification verification) {
         List<String> head = new ArrayList<>();
-        head.add("Period: " + time(report.path("since")) + " to " + time(report.path("until")) + " UTC");
+        head.add("Period: " + time(report.since()) + " to " + time(report.until()) + " UTC");
         head.addAll(keys(report));
         head.add("");
-        report.path("warnings").forEach(warning -> head.addAll(List.of("WARNING: " + warning.asText(), "")));
-        String none = report.path("conclusive").asBoolean()
+        report.warnings().forEach(warning -> head.addAll(List.of("WARNING: " + warning, "")));
+        String none = report.conclusive()
                 ? "The audit logs show no use of this key in the period."
                 : "The audit logs cannot tell whether this key was used in the period.";
-        String uses = report.path("uses").isEmpty() ? lines(List.of(none)) : table(report.path("uses"));
-        return lines(head) + uses + lines(sources(report));
+        String uses = report.uses().isEmpty() ? lines(List.of(none)) : table(report.uses());
+        return lines(head) + uses + lines(sources(report, verification));
     }
 
     /** Everything that makes the report incomplete or untrustworthy. */
-    static List<String> warnings(JsonNode report) {
+    static List<String> warnings(KeyUsageDocument report, @Nullable Verification verification) {
         List<String> warnings = new ArrayList<>();
-        report.path("nodes").forEach(node -> node.path("gaps").forEach(gap -> warnings.add(gap.asText())));
-        if (report.path("truncated").asBoolean()) {
+        report.nodes().forEach(node -> warnings.addAll(node.gaps()));
+        if (report.truncated()) {
             warnings.add("There are too many keys or users to list. Use --slot and --handle, or a shorter period.");
         }
-        report.path("verification").path("findings").forEach(finding -> warnings.add(finding.asText()));
+        if (verification != null) {
+            warnings.addAll(verification.findings());
+        }
         return warnings;
     }
 
     /** Objects that differ only in their handles share a line. */
-    private static List<String> keys(JsonNode report) {
+    private static List<String> keys(KeyUsageDocument report) {
         Map<String, List<String>> handles = new LinkedHashMap<>();
-        report.path("keys")
+        report.keys()
                 .forEach(key -> handles.computeIfAbsent(key(key), _ -> new ArrayList<>())
-                        .add(key.path("handle").asText()));
+                        .add(key.handle()));
         return handles.entrySet().stream()
                 .map(key -> key.getKey() + ", " + handles(key.getValue()))
                 .toList();
@@ -55,57 +59,51 @@ final class KeyUsageText {
                 : "handles " + String.join(", ", handles) + " (one for each object, such as the halves of a key pair)";
     }
 
-    private static String key(JsonNode key) {
-        String labels = ClusterText.stream(key.path("labels"))
-                .map(label -> '"' + label.asText() + '"')
-                .collect(Collectors.joining(", "));
-        String id = key.path("id").asText();
+    private static String key(KeyUsageDocument.UsedKey key) {
+        String labels = key.labels().stream().map(label -> '"' + label + '"').collect(Collectors.joining(", "));
+        String id = key.id();
         return "Key:    " + (labels.isEmpty() ? "no label" : labels) + " in token \""
-                + key.path("token").asText()
-                + "\" (slot " + key.path("slot").asText() + ")" + (id.isEmpty() ? "" : ", ID " + id)
-                + (key.path("destroyed").asBoolean() ? ", destroyed" : "");
+                + key.token()
+                + "\" (slot " + key.slot() + ")" + (id.isEmpty() ? "" : ", ID " + id)
+                + (key.destroyed() ? ", destroyed" : "");
     }
 
-    private static String table(JsonNode uses) {
+    private static String table(List<KeyUsageDocument.KeyUser> uses) {
         TextTable table = new TextTable("USER", "OPERATION", "SUCCEEDED", "REFUSED", "FIRST", "LAST", "FROM");
-        for (JsonNode use : uses) {
+        for (KeyUsageDocument.KeyUser use : uses) {
             table.row(
-                    (use.path("kind").asText().equals("operator") ? "operator " : "")
-                            + use.path("name").asText(),
-                    use.path("operation").asText(),
-                    use.path("succeeded").asText(),
-                    use.path("refused").asText(),
-                    time(use.path("first")),
-                    time(use.path("last")),
-                    ClusterText.joined(use.path("sources"))
-                            + (use.path("moreSources").asBoolean() ? " and others" : ""));
+                    (use.kind().equals("operator") ? "operator " : "") + use.name(),
+                    use.operation(),
+                    Long.toString(use.succeeded()),
+                    Long.toString(use.refused()),
+                    time(use.first()),
+                    time(use.last()),
+                    String.join(", ", use.sources()) + (use.moreSources() ? " and others" : ""));
         }
         return table.toString();
     }
 
-    private static List<String> sources(JsonNode report) {
+    private static List<String> sources(KeyUsageDocument report, @Nullable Verification verification) {
         List<String> lines = new ArrayList<>(List.of(""));
-        for (JsonNode node : report.path("nodes")) {
-            String begins = node.has("begins") ? "read; begins " + time(node.path("begins")) : "read; empty";
-            lines.add("Log of " + node.path("node").asText() + ": "
-                    + (node.path("answered").asBoolean() ? begins : "NOT READ"));
+        for (LogCoverage node : report.nodes()) {
+            String begins = node.begins() != null ? "read; begins " + time(node.begins()) : "read; empty";
+            lines.add("Log of " + node.node() + ": " + (node.answered() ? begins : "NOT READ"));
         }
-        JsonNode verification = report.path("verification");
-        if (verification.path("verified").asBoolean()) {
-            lines.add("Verified: " + verification.path("records").asLong() + " records match their hash chains and"
-                    + " the audit tree, which " + verification.path("signers").asInt() + " of "
-                    + verification.path("keys").asInt() + " nodes have signed.");
-            if (!report.path("warnings").isEmpty()) {
+        if (verification != null && verification.verified()) {
+            lines.add("Verified: " + verification.records() + " records match their hash chains and"
+                    + " the audit tree, which " + verification.signers() + " of "
+                    + verification.keys() + " nodes have signed.");
+            if (!report.warnings().isEmpty()) {
                 lines.add("This verifies only the records that exist. See the WARNING above.");
             }
-        } else if (!verification.isMissingNode()) {
+        } else if (verification != null) {
             lines.add("VERIFICATION FAILED. Do not rely on this report.");
         }
         return lines;
     }
 
-    private static String time(JsonNode instant) {
-        return instant.asText().replace("T", " ").replaceAll("(\\.\\d+)?Z$", "");
+    private static String time(String instant) {
+        return instant.replace("T", " ").replaceAll("(\\.\\d+)?Z$", "");
     }
 
     private static String lines(List<String> lines) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.ops.api.key.Migrations;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The result of a migration for each object, after comparing what the token reports with the source. */
 final class MigrationReport {
@@ -37,15 +39,15 @@ final class MigrationReport {
         this.objects = objects;
     }
 
-    void add(List<Candidate> batch, JsonNode results) {
+    void add(List<Candidate> batch, List<Migrations.MigratedObject> results) {
         for (int i = 0; i < batch.size(); i++) {
             Candidate object = batch.get(i);
-            JsonNode result = results.path(i);
+            Migrations.MigratedObject result = results.get(i);
             Answer answer = new Answer(
-                    result.path("result").asText(FAILED).replace("refused", FAILED),
-                    result.path("object").asText(""),
-                    result.path("note").asText(),
-                    result.path("check").asText());
+                    result.result().replace("refused", FAILED),
+                    Objects.toString(result.object(), ""),
+                    result.note(),
+                    result.check());
             answers.put(object, answer);
             if (!object.id().isEmpty()
                     && !answer.check().isEmpty()

@@ -1,16 +1,13 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Rotations;
+import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
-import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
-import io.craton.hsm.ops.cli.command.TokenLogin;
-import io.craton.hsm.ops.program.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,28 +28,26 @@ final class RotationCommands {
 
     private RotationCommands() {}
 
-    /** A command for the versions of one key. */
-    abstract static class OfVersions extends AdminCommand {
+    /** A command that replaces the current version of a key, now or later. */
+    abstract static class Replacing extends KeyCommand.WithPin {
         @Mixin
-        private TokenLogin login = new TokenLogin();
+        private Confirmation confirmation = new Confirmation();
 
-        @Mixin
-        private KeySelection key = new KeySelection();
-
-        @Override
-        public final Integer call() throws CliException {
-            key.check();
-            return login.within(client(), (client, session) -> run(client, session, key.handle(client, session)));
-        }
-
-        abstract int run(AdminClient client, String session, String handle) throws CliException;
-
-        final int report(JsonNode result) {
-            return done(result, result.path("words").asText());
-        }
-
-        static RequestBody withOverlap(@Nullable String overlap) {
-            return overlap == null ? new RequestBody() : new RequestBody().put("overlap", overlap);
+        /**
+         * Asks if there is a consequence or the node has a warning. With --yes, the warning is still printed.
+         *
+         * @param consequence may be empty
+         */
+        final void confirm(SelectedKey key, String consequence) throws CliException {
+            String warning = key.call(KeyApi.VERSIONS, new Nothing()).value().rotationWarning();
+            if (warning != null) {
+                note("Warning: " + warning);
+            }
+            if (warning != null || !consequence.isEmpty()) {
+                confirmation.require(() -> consequence.isEmpty()
+                        ? "The " + key.words() + " will be rotated without further warnings."
+                        : consequence);
+            }
         }
     }
 
@@ -64,7 +59,7 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key rotate --token payments card-data --overlap 1d"
             })
-    static final class Rotate extends OfVersions {
+    static final class Rotate extends Replacing {
         @Option(names = "--overlap", paramLabel = "PERIOD", description = OVERLAP_HELP)
         private @Nullable String overlap;
 
@@ -75,23 +70,16 @@ final class RotationCommands {
                         "Always, or never, let the new version wait for 'key rotation complete'. Use --stage if the certificate or public key is kept outside the token.")
         private @Nullable Boolean stage;
 
-        @Mixin
-        private Confirmation confirmation = new Confirmation();
-
         @Override
-        int run(AdminClient client, String session, String handle) throws CliException {
+        int run(SelectedKey key) throws CliException {
             if (!Boolean.TRUE.equals(stage)) {
-                confirmation.require(
-                        () ->
-                                "Unless it is staged, a new key takes over this label at once, and the present key can only verify,"
-                                        + " decrypt and unwrap after the overlap. If its certificate or public key is kept outside the token, use --stage.");
+                confirm(
+                        key,
+                        "Unless it is staged, a new version replaces the " + key.words()
+                                + " at once, and the present one can only verify,"
+                                + " decrypt and unwrap after the overlap. If its certificate or public key is kept outside the token, use --stage.");
             }
-            try (RequestBody body = withOverlap(overlap)) {
-                if (stage != null) {
-                    body.put("stage", stage);
-                }
-                return report(client.send(AdminOperation.KEY_ROTATE, body, session, handle));
-            }
+            return report(key.call(KeyApi.ROTATE, new Rotations.Rotate(overlap, stage)), Rotations.Result::words);
         }
     }
 
@@ -102,37 +90,32 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key versions --token payments card-data"
             })
-    static final class Versions extends OfVersions {
+    static final class Versions extends KeyCommand.WithPin {
         @Override
-        int run(AdminClient client, String session, String handle) throws CliException {
-            JsonNode found = client.call(AdminOperation.KEY_VERSIONS, session, handle);
-            TextTable table = new TextTable(
-                    "VERSION", "HANDLE", "LABEL", "ID", "STAGE", "STATE", "CREATED", "ACTIVE UNTIL", "LAST USED");
-            found.path("versions")
-                    .forEach(it -> table.row(KeyText.texts(
-                            it,
-                            "version",
-                            "key",
-                            "label",
-                            "id",
-                            "stage",
-                            "state",
-                            "createdAt",
-                            "activeUntil",
-                            "lastUsedAt")));
-            print(
-                    found,
-                    () -> table + System.lineSeparator() + schedule(found.path("schedule")) + System.lineSeparator());
-            return ExitCode.OK;
+        int run(SelectedKey key) throws CliException {
+            return show(key.call(KeyApi.VERSIONS, new Nothing()), Versions::text);
         }
 
-        private static String schedule(JsonNode schedule) {
-            return schedule.isMissingNode()
+        private static String text(VersionList found) {
+            TextTable table = new TextTable(
+                    "VERSION", "HANDLE", "LABEL", "ID", "STAGE", "STATE", "CREATED", "ACTIVE UNTIL", "LAST USED");
+            found.versions()
+                    .forEach(it -> table.row(KeyText.cells(
+                            it.version(),
+                            it.key(),
+                            it.label(),
+                            it.id(),
+                            it.stage(),
+                            it.state(),
+                            it.createdAt(),
+                            it.activeUntil(),
+                            it.lastUsedAt())));
+            VersionList.ScheduleEntry schedule = found.schedule();
+            String sentence = schedule == null
                     ? "No rotation schedule."
-                    : PlainText.of((schedule.path("staged").asBoolean() ? "Staged" : "Rotated") + " every "
-                            + schedule.path("every").asText() + " with an overlap of "
-                            + schedule.path("overlap").asText() + ", next at "
-                            + schedule.path("nextAt").asText() + ".");
+                    : (schedule.staged() ? "Staged" : "Rotated") + " every " + schedule.every() + " with an overlap of "
+                            + schedule.overlap() + ", next at " + schedule.nextAt() + ".";
+            return table + System.lineSeparator() + PlainText.of(sentence) + System.lineSeparator();
         }
     }
 
@@ -143,7 +126,7 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key rotation complete --token web www"
             })
-    static final class Complete extends OfVersions {
+    static final class Complete extends Replacing {
         @Option(names = "--overlap", paramLabel = "PERIOD", description = OVERLAP_HELP)
         private @Nullable String overlap;
 
@@ -152,17 +135,15 @@ final class RotationCommands {
                 description = "Even if it lacks the certificate, the trust or the grants of the current version.")
         private boolean force;
 
-        @Mixin
-        private Confirmation confirmation = new Confirmation();
-
         @Override
-        int run(AdminClient client, String session, String handle) throws CliException {
-            confirmation.require(
-                    () ->
-                            "The staged version takes over this label at once, and the present key can only verify, decrypt and unwrap after the overlap.");
-            try (RequestBody body = withOverlap(overlap).put("force", force)) {
-                return report(client.send(AdminOperation.KEY_ROTATION_COMPLETE, body, session, handle));
-            }
+        int run(SelectedKey key) throws CliException {
+            confirm(
+                    key,
+                    "The staged version of the " + key.words()
+                            + " becomes current at once, and the present one can only verify, decrypt and unwrap after the overlap.");
+            return report(
+                    key.call(KeyApi.COMPLETE_ROTATION, new Rotations.Complete(overlap, force)),
+                    Rotations.Result::words);
         }
     }
 
@@ -173,7 +154,7 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key rotation set --token payments card-data --every 90d"
             })
-    static final class SetSchedule extends OfVersions {
+    static final class SetSchedule extends Replacing {
         @Option(
                 names = "--every",
                 required = true,
@@ -197,13 +178,13 @@ final class RotationCommands {
         private boolean stage;
 
         @Override
-        int run(AdminClient client, String session, String handle) throws CliException {
-            try (RequestBody body = withOverlap(overlap).put("every", every).put("stage", stage)) {
-                if (first != null) {
-                    body.put("first", first);
-                }
-                return report(client.send(AdminOperation.KEY_ROTATION_SET, body, session, handle));
+        int run(SelectedKey key) throws CliException {
+            if (!stage) {
+                confirm(key, "");
             }
+            return report(
+                    key.call(KeyApi.SCHEDULE_ROTATION, new Rotations.Schedule(every, overlap, first, stage)),
+                    Rotations.Result::words);
         }
     }
 
@@ -214,10 +195,10 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key rotation remove --token payments card-data"
             })
-    static final class RemoveSchedule extends OfVersions {
+    static final class RemoveSchedule extends KeyCommand.WithPin {
         @Override
-        int run(AdminClient client, String session, String handle) throws CliException {
-            return report(client.delete(AdminOperation.KEY_ROTATION_REMOVE.pathWith(session, handle)));
+        int run(SelectedKey key) throws CliException {
+            return report(key.call(KeyApi.UNSCHEDULE_ROTATION, new Nothing()), Rotations.Result::words);
         }
     }
 }

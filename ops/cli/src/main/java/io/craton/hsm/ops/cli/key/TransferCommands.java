@@ -1,15 +1,17 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.formats.statement.StatementFormat;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Transfers;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.InputFiles;
 import io.craton.hsm.ops.cli.command.SecretSource;
@@ -19,7 +21,6 @@ import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,23 +46,17 @@ public final class TransferCommands {
 
     private TransferCommands() {}
 
-    static JsonNode prepare(AdminClient client, String session, String label) throws CliException {
-        try (RequestBody body = new RequestBody().put("label", label)) {
-            return client.send(AdminOperation.TRANSFER_PREPARE, body, session);
-        }
-    }
-
-    static JsonNode trust(AdminClient client, int slot, @Nullable String soPinFile, RequestBody body)
+    static Response<Transfers.TransportKey> trust(
+            AdminClient client,
+            int slot,
+            @Nullable String soPinFile,
+            String label,
+            String publicKey,
+            String fingerprint)
             throws CliException {
-        char[] pin = SecretSource.read(soPinFile, "SO PIN of the source token", "--so-pin-file");
-        body.secret("soPin", pin);
-        Arrays.fill(pin, '\0');
-        return client.send(AdminOperation.TRANSFER_TRUST, body, slot);
-    }
-
-    static JsonNode export(AdminClient client, String session, String handle, String to) throws CliException {
-        try (RequestBody body = new RequestBody().put("to", to)) {
-            return client.send(AdminOperation.TRANSFER_EXPORT, body, session, handle);
+        try (Pin pin = new Pin(SecretSource.read(soPinFile, "SO PIN of the source token", "--so-pin-file"))) {
+            return client.call(
+                    KeyApi.TRUST_TRANSPORT_KEY, new Transfers.Trust(pin, label, publicKey, fingerprint), slot);
         }
     }
 
@@ -82,9 +77,10 @@ public final class TransferCommands {
         @Override
         public Integer call() throws CliException {
             return login.within(client(), (client, session) -> {
-                JsonNode key = prepare(client, session, label);
-                print(key, () -> key.path("publicKey").asText());
-                note("Fingerprint: " + key.path("fingerprint").asText());
+                Response<Transfers.TransportKey> key =
+                        client.call(KeyApi.PREPARE_TRANSFER, new Transfers.Prepare(label), session);
+                show(key, Transfers.TransportKey::publicKey);
+                note("Fingerprint: " + key.value().fingerprint());
                 return ExitCode.OK;
             });
         }
@@ -136,16 +132,17 @@ public final class TransferCommands {
             byte[] key = (authority != null && nonce != null ? attested(authority, nonce) : InputFiles.publicKey(file))
                     .toByteArray();
             AdminClient client = client();
-            try (RequestBody body = new RequestBody()
-                    .put("label", label)
-                    .put("publicKey", PemText.of("PUBLIC KEY", key))
-                    .put("fingerprint", fingerprint == null ? Sha256.hex(key) : fingerprint)) {
-                JsonNode trusted = trust(client, token.slot(client), soPinFile, body);
-                return done(
-                        trusted,
-                        "The token trusts the transport key "
-                                + trusted.path("fingerprint").asText() + " as " + trusted.path("label") + ".");
-            }
+            String where = token.describe(client);
+            return report(
+                    trust(
+                            client,
+                            token.slot(client),
+                            soPinFile,
+                            label,
+                            PemText.of("PUBLIC KEY", key),
+                            fingerprint == null ? Sha256.hex(key) : fingerprint),
+                    it -> "The transport key " + it.fingerprint() + " is trusted in " + where + " as \"" + it.label()
+                            + "\".");
         }
 
         private Octets attested(Path ca, String expected) throws CliException {
@@ -167,13 +164,7 @@ public final class TransferCommands {
                 "",
                 "Example: craton-admin transfer export --token payments signing --to standby > signing.transfer"
             })
-    static final class Export extends AdminCommand {
-        @Mixin
-        private TokenLogin login = new TokenLogin();
-
-        @Mixin
-        private KeySelection key = new KeySelection();
-
+    static final class Export extends KeyCommand.WithPin {
         @Option(
                 names = "--to",
                 required = true,
@@ -182,16 +173,13 @@ public final class TransferCommands {
         private String to = "";
 
         @Override
-        public Integer call() throws CliException {
-            key.check();
-            return login.within(client(), (client, session) -> {
-                JsonNode exported = export(client, session, key.handle(client, session), to);
-                print(exported, () -> exported.path("transfer").asText());
-                if (!exported.path("signed").asBoolean()) {
-                    note("The cluster has no attestation key, so the target cannot verify who sent this file.");
-                }
-                return ExitCode.OK;
-            });
+        int run(SelectedKey key) throws CliException {
+            Response<Transfers.Exported> exported = key.call(KeyApi.EXPORT_TRANSFER, new Transfers.Export(to));
+            show(exported, Transfers.Exported::transfer);
+            if (!exported.value().signed()) {
+                note("The cluster has no attestation key, so the target cannot verify who sent this file.");
+            }
+            return ExitCode.OK;
         }
     }
 
@@ -220,24 +208,19 @@ public final class TransferCommands {
 
         @Override
         public Integer call() throws CliException {
-            try (RequestBody body = new RequestBody().put("extractable", !nonExtractable)) {
-                fill(body);
-                return login.within(client(), (client, session) -> {
-                    JsonNode imported = client.send(AdminOperation.TRANSFER_IMPORT, body, session);
-                    return done(imported, imported.path("words").asText());
-                });
-            }
-        }
-
-        private void fill(RequestBody body) throws CliException {
-            try {
-                body.put("transfer", InputFiles.text(file));
-                if (authority != null) {
-                    body.put("authority", CertificatesPem.write(InputFiles.certificates(authority)));
-                }
-            } catch (IllegalArgumentException e) {
-                throw new CliException(
-                        ExitCode.USAGE, "the files are too large for one request; give --trusted-ca only one CA");
+            String authorities = authority == null ? null : CertificatesPem.write(InputFiles.certificates(authority));
+            try (Pin transfer = new Pin(InputFiles.text(file).toCharArray())) {
+                Transfers.Import request = new Transfers.Import(transfer, authorities, !nonExtractable);
+                return login.within(
+                        client(),
+                        (client, session) -> report(
+                                client.call(KeyApi.IMPORT_TRANSFER, request, session), Transfers.Imported::words));
+            } catch (CliException e) {
+                throw e.hasKind("too-large")
+                        ? new CliException(
+                                ExitCode.USAGE,
+                                "the files are too large for one request; give --trusted-ca only one CA")
+                        : e;
             }
         }
     }
@@ -256,18 +239,12 @@ public final class TransferCommands {
         @Override
         public Integer call() throws CliException {
             return login.within(client(), (client, session) -> {
-                JsonNode keys = client.call(AdminOperation.TRANSFER_LIST, session);
+                Response<Transfers.TransportKeyList> keys =
+                        client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), session);
                 TextTable table = new TextTable("LABEL", "KIND", "HANDLE", "FINGERPRINT");
-                for (String kind : List.of("own", "trusted")) {
-                    keys.path(kind)
-                            .forEach(key -> table.row(
-                                    key.path("label").asText(),
-                                    kind,
-                                    key.path("key").asText(),
-                                    key.path("fingerprint").asText()));
-                }
-                print(keys, table::toString);
-                return ExitCode.OK;
+                keys.value().own().forEach(it -> table.row(it.label(), "own", it.key(), it.fingerprint()));
+                keys.value().trusted().forEach(it -> table.row(it.label(), "trusted", it.key(), it.fingerprint()));
+                return show(keys, _ -> table.toString());
             });
         }
     }

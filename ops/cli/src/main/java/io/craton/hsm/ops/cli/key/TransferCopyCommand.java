@@ -1,13 +1,13 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Transfers;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.cli.command.TokenOption;
@@ -60,42 +60,38 @@ final class TransferCopyCommand extends AdminCommand {
             throw new CliException(ExitCode.USAGE, "the source and the target are the same token");
         }
         return source.within(client, (_, from) -> {
-            JsonNode details = key.details(client, from);
-            requireExtractable(details);
+            SelectedKey found = key.find(client, from);
+            // Before the source trusts anything.
+            if (!found.details().objects().getFirst().extractable()) {
+                throw new CliException(
+                        ExitCode.FAILED, "the " + found.words() + " is not extractable, so it cannot be transferred");
+            }
             String to = TokenLogin.open(
                     client,
                     targetSlot,
                     SecretSource.read(targetPinFile, "User PIN of the target token", "--to-pin-file"));
-            return TokenLogin.within(
-                    client, to, (_, _) -> copy(client, details.at("/key/key").asText(), from, to));
+            return TokenLogin.within(client, to, (_, _) -> copy(found, to));
         });
     }
 
-    /** Before the source trusts anything. */
-    private static void requireExtractable(JsonNode details) throws CliException {
-        if (!details.at("/objects/0/extractable").asBoolean()) {
-            throw new CliException(ExitCode.FAILED, "this key is not extractable, so it cannot be transferred");
+    private int copy(SelectedKey found, String to) throws CliException {
+        AdminClient client = found.client();
+        Transfers.TransportKey transportKey = transportKey(client, to);
+        String fingerprint = transportKey.fingerprint();
+        if (list(client, found.session()).trusted().stream()
+                .noneMatch(it -> it.fingerprint().equals(fingerprint))) {
+            String label = target + "-" + fingerprint.substring(0, 8);
+            TransferCommands.trust(
+                    client, source.slot(client), soPinFile, label, transportKey.publicKey(), fingerprint);
+            note("The source now trusts the transport key \"" + label + "\". To end this, destroy that key.");
         }
-    }
-
-    private int copy(AdminClient client, String handle, String from, String to) throws CliException {
-        JsonNode transportKey = find(client, to, "own", "label", TransferCommands.DEFAULT_LABEL);
-        if (transportKey.isMissingNode()) {
-            transportKey = TransferCommands.prepare(client, to, TransferCommands.DEFAULT_LABEL);
-        }
-        String fingerprint = transportKey.path("fingerprint").asText();
-        if (find(client, from, "trusted", "fingerprint", fingerprint).isMissingNode()) {
-            trust(client, transportKey);
-        }
-        String transfer = TransferCommands.export(client, from, handle, fingerprint)
-                .path("transfer")
-                .asText();
-        try (RequestBody body = new RequestBody().put("transfer", transfer).put("extractable", !nonExtractable)) {
-            JsonNode imported = client.send(AdminOperation.TRANSFER_IMPORT, body, to);
-            return done(
-                    imported,
-                    "Token \"" + target + "\" has the key with the handle "
-                            + imported.path("key").asText() + ".");
+        String file = found.call(KeyApi.EXPORT_TRANSFER, new Transfers.Export(fingerprint))
+                .value()
+                .transfer();
+        try (Pin transfer = new Pin(file.toCharArray())) {
+            return report(
+                    client.call(KeyApi.IMPORT_TRANSFER, new Transfers.Import(transfer, null, !nonExtractable), to),
+                    _ -> "Token \"" + target + "\" has a copy of the " + found.words() + ".");
         } catch (CliException e) {
             throw e.exitCode() == ExitCode.APPROVAL_PENDING
                     ? new CliException(
@@ -105,24 +101,17 @@ final class TransferCopyCommand extends AdminCommand {
         }
     }
 
-    private void trust(AdminClient client, JsonNode transportKey) throws CliException {
-        String fingerprint = transportKey.path("fingerprint").asText();
-        String label = target + "-" + fingerprint.substring(0, 8);
-        try (RequestBody body = new RequestBody()
-                .put("label", label)
-                .put("publicKey", transportKey.path("publicKey").asText())
-                .put("fingerprint", fingerprint)) {
-            TransferCommands.trust(client, source.slot(client), soPinFile, body);
+    private static Transfers.TransportKey transportKey(AdminClient client, String session) throws CliException {
+        for (Transfers.TransportKey own : list(client, session).own()) {
+            if (own.label().equals(TransferCommands.DEFAULT_LABEL)) {
+                return own;
+            }
         }
-        note("The source now trusts the transport key \"" + label + "\". To end this, destroy that key.");
+        return client.call(KeyApi.PREPARE_TRANSFER, new Transfers.Prepare(TransferCommands.DEFAULT_LABEL), session)
+                .value();
     }
 
-    private static JsonNode find(AdminClient client, String session, String kind, String field, String value)
-            throws CliException {
-        JsonNode keys = client.call(AdminOperation.TRANSFER_LIST, session).path(kind);
-        return ClusterText.stream(keys)
-                .filter(it -> it.path(field).asText().equals(value))
-                .findFirst()
-                .orElse(MissingNode.getInstance());
+    private static Transfers.TransportKeyList list(AdminClient client, String session) throws CliException {
+        return client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), session).value();
     }
 }

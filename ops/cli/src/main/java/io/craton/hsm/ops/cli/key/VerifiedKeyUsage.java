@@ -1,8 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.NoteKey;
@@ -14,6 +12,7 @@ import io.craton.hsm.ops.cli.audit.AuditCopy;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.NodeKeys;
 import io.craton.hsm.ops.program.ExitCode;
@@ -52,11 +51,18 @@ final class VerifiedKeyUsage {
     }
 
     /**
-     * Returns the report, with the additional member {@code verification}.
+     * The result of checking the copied logs.
      *
-     * @param kept where the copies stay; null to delete them
+     * @param signers how many of the {@code keys} have signed the audit tree
      */
-    JsonNode run(@Nullable Path keyFile, @Nullable Path kept) throws CliException {
+    record Verification(boolean verified, long records, int signers, int keys, List<String> findings) {}
+
+    /** A report, and its verification if it was made on this machine. */
+    record Result(
+            Response<KeyUsageDocument> report, @Nullable Verification verification) {}
+
+    /** @param kept where the copies stay; null to delete them */
+    Result run(@Nullable Path keyFile, @Nullable Path kept) throws CliException {
         try {
             List<NoteKey> keys = keyFile == null ? keysOfCluster() : NodeKeys.read(keyFile);
             Path directory = kept == null ? Files.createTempDirectory("craton-audit") : kept;
@@ -134,19 +140,20 @@ final class VerifiedKeyUsage {
         }
     }
 
-    private static JsonNode document(CopiedLogs.Checked checked, List<NoteKey> keys) {
-        ObjectNode document = new ObjectMapper().valueToTree(KeyUsageDocument.of(checked.report(), Optional.empty()));
-        ArrayNode findings = document.putObject("verification")
-                .put(
-                        "verified",
-                        checked.findings().isEmpty() && checked.unsigned().isEmpty() && checked.records() > 0)
-                .put("records", checked.records())
-                .put("signers", checked.signers())
-                .put("keys", keys.size())
-                .putArray("findings");
-        checked.findings().forEach(findings::add);
-        checked.unsigned().forEach(findings::add);
-        return document;
+    /** The document gets the additional member {@code verification}. */
+    private static Result document(CopiedLogs.Checked checked, List<NoteKey> keys) {
+        List<String> findings = Stream.concat(checked.findings().stream(), checked.unsigned().stream())
+                .toList();
+        Verification verification = new Verification(
+                findings.isEmpty() && checked.records() > 0,
+                checked.records(),
+                checked.signers(),
+                keys.size(),
+                findings);
+        Response<KeyUsageDocument> report = Response.of(KeyUsageDocument.of(checked.report(), Optional.empty()));
+        ((ObjectNode) report.document())
+                .set("verification", Response.of(verification).document());
+        return new Result(report, verification);
     }
 
     private static void delete(Path directory) throws IOException {

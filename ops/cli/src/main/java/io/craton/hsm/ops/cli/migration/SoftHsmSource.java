@@ -73,7 +73,7 @@ public final class SoftHsmSource implements Source {
         if (tokens.isEmpty()) {
             throw new SourceException(
                     candidates.stream().anyMatch(it -> Files.exists(it.resolve("sqlite3.db")))
-                            ? "SoftHSM2's database store is not supported; use 'import pkcs11'"
+                            ? "SoftHSM2's database store is not supported; use --from pkcs11"
                             : directory + " contains no token of SoftHSM2 that you may read");
         }
         return Source.select(tokens, it -> it.text(LABEL), label);

@@ -1,4 +1,4 @@
-/** Reads the objects of another token, for {@code craton-admin import}. */
+/** Reads the objects of another token, for {@code craton-admin key import --from}. */
 @NullMarked
 package io.craton.hsm.ops.cli.migration;
 

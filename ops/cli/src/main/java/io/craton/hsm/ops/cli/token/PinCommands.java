@@ -53,7 +53,8 @@ public final class PinCommands {
             try (RequestBody body = new RequestBody()) {
                 newPin = SecretSource.readNew(newPinFile, prompt, "--new-pin-file");
                 body.secret("soPin", soPin).secret("newPin", newPin);
-                return done(send(body, slot), done + " for the token in slot " + slot + ".");
+                String where = token.describe(client());
+                return done(send(body, slot), done + " for " + where + ".");
             } finally {
                 Arrays.fill(soPin, '\0');
                 Arrays.fill(newPin, '\0');

@@ -81,6 +81,10 @@ public final class TokenCommands {
             return call(client, token.slot(client));
         }
 
+        final String describe(AdminClient client) throws CliException {
+            return token.describe(client);
+        }
+
         static JsonNode existing(AdminClient client, int slot) throws CliException {
             JsonNode found = client.call(AdminOperation.TOKEN_SHOW, slot);
             if (!found.at("/token/initialized").asBoolean()) {
@@ -169,10 +173,11 @@ public final class TokenCommands {
 
         @Override
         int call(AdminClient client, int slot) throws CliException {
+            String where = describe(client);
             try (RequestBody body = new RequestBody().put("pin", pin)) {
                 return done(
                         client.send(AdminOperation.PIN_UNLOCK, body, slot),
-                        "The " + pin + " PIN of the token in slot " + slot + " is unlocked.");
+                        "The " + pin + " PIN of " + where + " is unlocked.");
             }
         }
     }
@@ -205,10 +210,11 @@ public final class TokenCommands {
                         + (grants.isEmpty() ? "." : ", and removes the grants of " + ClusterText.joined(grants) + "."));
                 confirmed = found.at("/token/serial").asText();
             }
+            String where = describe(client);
             try (RequestBody body = new RequestBody().put("serial", confirmed)) {
                 return done(
                         client.send(AdminOperation.TOKEN_DESTROY, body, slot),
-                        "The token in slot " + slot + " is deleted, and so are the grants for this slot.");
+                        "Deleted " + where + " and the grants for its slot.");
             }
         }
     }

@@ -2,14 +2,11 @@ package io.craton.hsm.ops.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.cli.TrainingCertificates;
 import io.craton.hsm.ops.cli.TrainingServer;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
-import io.craton.hsm.ops.cli.key.ObjectCommands.Generate;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -108,19 +105,8 @@ class GuidanceTest {
     }
 
     @Test
-    void keyPairsGetARandomId() {
-        ObjectNode made = JsonNodeFactory.instance.objectNode().put("key", "8");
-
-        assertThat(Generate.defaultId("ec")).matches("[0-9a-f]{32}").isNotEqualTo(Generate.defaultId("rsa"));
-        assertThat(Generate.defaultId("aes")).isNull();
-        assertThat(Generate.created(made, null)).isEqualTo("Created secret key (object 8).");
-        assertThat(Generate.created(made.put("publicKey", "6"), "0a"))
-                .isEqualTo("Created private key (object 8) and public key (object 6) with ID 0a.");
-    }
-
-    @Test
     void generatingAKeyAlwaysNeedsThePin() {
-        assertThat(run(ExitCode.OK, "object", "generate", "--help")).doesNotContain("--public");
-        assertThat(run(ExitCode.OK, "object", "list", "--help")).contains("--public", "--slot", "--pin-file");
+        assertThat(run(ExitCode.OK, "key", "generate", "--help")).doesNotContain("--public");
+        assertThat(run(ExitCode.OK, "key", "list", "--help")).contains("--public", "--slot", "--pin-file");
     }
 }

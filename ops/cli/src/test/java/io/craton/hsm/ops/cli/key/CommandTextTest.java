@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.RequestBody;
@@ -50,15 +51,6 @@ class CommandTextTest {
     }
 
     @Test
-    void aListWarnsOfAKeyThatHidesAllOthersFromOpenSsl() throws Exception {
-        String key = "{\"objects\":[{\"keyType\":\"rsa\"},{\"keyType\":\"%s\"}]}";
-        assertThat(ObjectCommands.hidesKeysFromEngine(JSON.readTree(key.formatted("ec-edwards"))))
-                .isTrue();
-        assertThat(ObjectCommands.hidesKeysFromEngine(JSON.readTree(key.formatted("ec"))))
-                .isFalse();
-    }
-
-    @Test
     void aPinIsTheFirstLineOfItsFile(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("pin"), "12é4\r\nnot this");
 
@@ -91,10 +83,11 @@ class CommandTextTest {
 
     @Test
     void aUsageReportMergesAKeyPairAndGivesNoAllClearAfterAWarning() throws Exception {
-        String text = KeyUsageText.of(JSON.readTree("""
-                {"conclusive": false, "warnings": ["The period is not covered."], "uses": [], "keys": [
-                  {"slot": 0, "token": "web", "handle": "1", "labels": ["tls"]},
-                  {"slot": 0, "token": "web", "handle": "2", "labels": ["tls"]}]}"""));
+        String text = KeyUsageText.of(JSON.readValue("""
+                {"since": "", "until": "", "nodes": [],
+                 "conclusive": false, "warnings": ["The period is not covered."], "uses": [], "keys": [
+                  {"slot": 0, "token": "web", "handle": "1", "id": "", "labels": ["tls"]},
+                  {"slot": 0, "token": "web", "handle": "2", "id": "", "labels": ["tls"]}]}""", KeyUsageDocument.class), null);
 
         assertThat(text)
                 .containsOnlyOnce("Key:")

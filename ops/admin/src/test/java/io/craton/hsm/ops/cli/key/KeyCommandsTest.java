@@ -1,0 +1,154 @@
+package io.craton.hsm.ops.cli.key;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.core.tls.TlsFiles;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.cli.AdminCli;
+import io.craton.hsm.ops.cli.TrainingCertificates;
+import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
+import io.craton.hsm.ops.http.ApiListener;
+import io.craton.hsm.ops.http.CallerGate.Decision;
+import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the key commands in this process, over HTTPS against the real routes of an in-memory node. */
+@Tag("full")
+@SuppressWarnings("NullAway.Init")
+class KeyCommandsTest {
+    private final KeyFixture keys = new KeyFixture();
+
+    @TempDir
+    private Path directory;
+
+    private ApiListener listener;
+    private List<String> options;
+
+    @BeforeEach
+    void start() throws Exception {
+        ClientKey key = TrainingCertificates.write(directory);
+        Path authority = directory.resolve(TrainingCertificates.AUTHORITY);
+        listener = ApiListener.start(
+                "test",
+                new ListenerSettings(
+                        "127.0.0.1",
+                        0,
+                        TestAuthority.foreign(new TlsFiles(authority, key.certificate(), key.privateKey()))),
+                (_, _) -> new Decision.Known(keys.caller.operator()),
+                new MemoryTrail().operators(),
+                keys.routes());
+        options = List.of(
+                "--config=" + Files.writeString(directory.resolve("admin.conf"), ""),
+                "--endpoint=https://127.0.0.1:" + listener.port(),
+                "--ca=" + authority,
+                "--certificate=" + key.certificate(),
+                "--private-key=" + key.privateKey(),
+                "--token=demo",
+                "--pin-file=" + Files.writeString(directory.resolve("pin"), "1234"));
+    }
+
+    @AfterEach
+    void stop() {
+        listener.close();
+        keys.close();
+    }
+
+    @Test
+    void generatesPostQuantumKeysWithDatesAndListsTheTypes() throws Exception {
+        assertThat(key("generate --type ml-dsa-87 --label a/b --valid-until 2099-12-31"))
+                .contains("a/b", "demo");
+        key("generate --type ml-kem --label kem");
+        key("generate --type ed25519 --label ed");
+
+        assertThat(key("show a/b")).contains("ML-DSA-87", "any time to 2099-12-31");
+        JsonNode shown = new ObjectMapper().readTree(key("show kem -o json"));
+        assertThat(shown.at("/key/id").asText()).isNotEmpty();
+        assertThat(key("list")).contains("ML-KEM-768", "libp11");
+        assertThat(key("list --objects --search kem")).contains("public-key").doesNotContain("libp11");
+        List<String> types =
+                KeySpec.families().stream().map(KeySpec.Family::name).toList();
+        assertThat(key("generate --help")).contains(types);
+        assertThat(key(ExitCode.USAGE, "generate --type des --label old")).contains(types);
+    }
+
+    @Test
+    void showsThatALimitIsUsedUpAndNamesTheKeyInMessages() {
+        key("generate --type ec --label once");
+        assertThat(key("limit set once --operation sign --total 1")).contains("key \"once\" in token \"demo\"");
+        key("csr once --subject CN=a");
+
+        assertThat(key("limit show once")).contains("reached");
+        assertThat(key("show once")).contains("exhausted", "key limit show");
+        assertThat(key("state once")).contains("exhausted");
+        key("limit remove once --operation sign --yes");
+        assertThat(key("suspend once --reason test")).contains("key \"once\" in token \"demo\" is suspended");
+    }
+
+    @Test
+    void rotatesSchedulesADeletionAndDestroysAllVersions() {
+        key("generate --type aes --label orders");
+        assertThat(key(ExitCode.USAGE, "rotate orders")).contains("key \"orders\" in token \"demo\"", "--yes");
+        key("rotate orders --yes");
+        key("rotation set orders --every 90d --yes");
+        assertThat(key("versions orders")).contains("orders.v1", "Rotated every 90d");
+        key("rotation remove orders");
+
+        key(ExitCode.USAGE, "deletion schedule orders --after 30d");
+        key("deletion schedule orders --after 30d --yes");
+        assertThat(key("list")).contains("deletion scheduled");
+        key("deletion cancel orders");
+        assertThat(key("show orders")).contains("not scheduled");
+        key("destroy orders --all-versions --yes");
+        assertThat(key("list")).doesNotContain("orders");
+    }
+
+    @Test
+    void importsExportsAndDestroysOnePart() {
+        Path chain = directory.resolve("chain.pem");
+        key("import --label web " + directory.resolve("holder.key"));
+        assertThat(key("self-sign web --subject CN=web --san a.example --san b.example"))
+                .contains("BEGIN CERTIFICATE");
+        key("export web --certificates-only --file " + chain);
+        assertThat(chain).content().isEqualTo(key("certificates web"));
+        assertThat(key("show web --attributes")).contains("certificate", "always-sensitive");
+
+        assertThat(key(ExitCode.FAILED, "destroy web --only data --yes")).contains("public-key", "certificate");
+        key("destroy web --only certificate --yes");
+
+        assertThat(key(ExitCode.FAILED, "certificates web")).contains("\"web\" in token \"demo\" has no certificate");
+        assertThat(key("public-key web")).contains("BEGIN PUBLIC KEY");
+        key(ExitCode.USAGE, "import --from softhsm tokens --label web");
+        key(ExitCode.USAGE, "import key.pem --source-token old");
+    }
+
+    private String key(String command) {
+        return key(ExitCode.OK, command);
+    }
+
+    /** Returns both output streams. */
+    private String key(int exitCode, String command) {
+        List<String> words = new ArrayList<>(List.of(("key " + command).split(" ")));
+        words.addAll(options);
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        int ended = AdminCli.commandLine(words).setOut(out).setErr(out).execute(words.toArray(String[]::new));
+        assertThat(ended).as("%s: %s", command, text).isEqualTo(exitCode);
+        return text.toString();
+    }
+}

@@ -1,0 +1,48 @@
+package io.craton.hsm.ops.cli.key;
+
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.TokenLogin;
+import picocli.CommandLine.Mixin;
+
+/** A command for one key of a token. */
+abstract class KeyCommand extends AdminCommand {
+    @Mixin
+    private KeySelection key = new KeySelection();
+
+    /** A command that needs the user PIN. */
+    abstract static class WithPin extends KeyCommand {
+        @Mixin
+        private TokenLogin login = new TokenLogin();
+
+        @Override
+        final TokenLogin login() {
+            return login;
+        }
+    }
+
+    /** A command that also works on public objects without the PIN. */
+    abstract static class OrPublic extends KeyCommand {
+        @Mixin
+        private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
+
+        @Override
+        final TokenLogin login() {
+            return login;
+        }
+    }
+
+    abstract TokenLogin login();
+
+    /** Checks the options before the PIN is asked for. */
+    void check() throws CliException {}
+
+    abstract int run(SelectedKey selected) throws CliException;
+
+    @Override
+    public final Integer call() throws CliException {
+        key.check();
+        check();
+        return login().within(client(), (client, session) -> run(key.find(client, session)));
+    }
+}

@@ -1,0 +1,130 @@
+package io.craton.hsm.ops.cli.key;
+
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.Deletion;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyChanged;
+import io.craton.hsm.ops.api.key.ObjectView;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Destroys keys, now or after a waiting period. */
+@Command(
+        name = "deletion",
+        description = "Schedule the deletion of a key, or cancel it.",
+        subcommands = {KeyDeletionCommands.Schedule.class, KeyDeletionCommands.Cancel.class})
+final class KeyDeletionCommands {
+    private KeyDeletionCommands() {}
+
+    @Command(
+            name = "destroy",
+            description = {
+                "Destroy one version of a key permanently, with its public key and certificates.",
+                "",
+                "Example: craton-admin key destroy --token payments old-signing --all-versions",
+                "Example: craton-admin key destroy --token payments signing --only certificate"
+            })
+    static final class Destroy extends KeyCommand.OrPublic {
+        @Option(names = "--all-versions", description = "Destroy the other versions of the key too.")
+        private boolean allVersions;
+
+        @Option(
+                names = "--only",
+                paramLabel = "PART",
+                description = "Destroy one object of the key: certificate, public-key, private-key, or its handle.")
+        private @Nullable String only;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        void check() throws CliException {
+            if (allVersions && only != null) {
+                throw new CliException(ExitCode.USAGE, "specify either --all-versions or --only");
+            }
+        }
+
+        @Override
+        int run(SelectedKey key) throws CliException {
+            if (only != null) {
+                return destroyPart(key, only);
+            }
+            confirmation.require(() -> key.details().loss()
+                    + (allVersions ? " All other versions of the " + key.words() + " are destroyed too." : ""));
+            return report(key.call(KeyApi.DESTROY, new Deletion.Destroy(allVersions)), KeyChanged::words);
+        }
+
+        private int destroyPart(SelectedKey key, String wanted) throws CliException {
+            List<ObjectView> all = key.details().objects();
+            List<ObjectView> parts = all.stream()
+                    .filter(it -> wanted.equals(it.objectClass()) || wanted.equals(it.object()))
+                    .toList();
+            if (parts.size() != 1) {
+                throw new CliException(
+                        ExitCode.FAILED,
+                        "--only must select one object of the " + key.words() + "; give the handle of one of: "
+                                + KeyText.parts(all));
+            }
+            ObjectView part = parts.getFirst();
+            String words = "the "
+                    + Objects.requireNonNullElse(part.objectClass(), "object").replace('-', ' ') + " (object "
+                    + part.object() + ") of the " + key.words() + ".";
+            confirmation.require(() -> "This permanently destroys " + words);
+            return report(
+                    key.client()
+                            .call(
+                                    KeyApi.DESTROY_OBJECTS,
+                                    new Deletion.DestroyObjects(null),
+                                    key.session(),
+                                    part.object()),
+                    _ -> "Destroyed " + words);
+        }
+    }
+
+    @Command(
+            name = "schedule",
+            description = {
+                "Destroy all versions of a key after a waiting period. Until then the key can be used.",
+                "",
+                "Example: craton-admin key deletion schedule --token payments old-signing --after 30d"
+            })
+    static final class Schedule extends KeyCommand.WithPin {
+        @Option(
+                names = "--after",
+                required = true,
+                paramLabel = "PERIOD",
+                description = "The waiting period, for example 30d.")
+        private String after = "";
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        int run(SelectedKey key) throws CliException {
+            confirmation.require(() -> "All versions of the " + key.words() + " will be destroyed permanently in "
+                    + after + ", unless you cancel the deletion.");
+            return report(key.call(KeyApi.SCHEDULE_DELETION, new Deletion.Schedule(after)), KeyChanged::words);
+        }
+    }
+
+    @Command(
+            name = "cancel",
+            description = {
+                "Cancel the scheduled deletion of a key.",
+                "",
+                "Example: craton-admin key deletion cancel --token payments old-signing"
+            })
+    static final class Cancel extends KeyCommand.WithPin {
+        @Override
+        int run(SelectedKey key) throws CliException {
+            return report(key.call(KeyApi.CANCEL_DELETION, new Nothing()), KeyChanged::words);
+        }
+    }
+}
