@@ -25,6 +25,7 @@
   @if(loggedIn)
     @template.ui.menu(label = "Change state", about = "of " + KeyFormat.label(key), content = @`
       @template.key-state(frame = frame, shown = shown)
+      @template.key-deletion(frame = frame, shown = shown)
     `)
     @template.key-export(frame = frame, shown = shown)
   @endif

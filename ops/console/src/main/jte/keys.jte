@@ -1,5 +1,6 @@
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.api.key.KeyList
+@import io.craton.hsm.ops.console.key.KeyChoices
 @import io.craton.hsm.ops.console.key.KeyColumn
 @import io.craton.hsm.ops.console.key.KeyFormat
 @import io.craton.hsm.ops.console.page.CommandLines
@@ -24,9 +25,9 @@
 @template.ui.filters(action = list.path(), active = filtered, content = @`
   @template.ui.field(label = "Label or ID", name = "search", type = "search", value = list.value("search"))
   @template.ui.select(label = "Kind", name = "kind", value = list.value("kind"), options = List.of("", "All", "key-pair", "Key pair", "secret-key", "Secret key", "private-key", "Private key only", "public-key", "Public key only", "certificate", "Certificate only", "data", "Data"))
-  @template.ui.select(label = "Type", name = "keyType", value = list.value("keyType"), options = List.of("", "All", "rsa", "RSA", "ec", "EC", "ec-edwards", "Ed25519, Ed448", "aes", "AES", "generic-secret", "Secret", "ml-dsa", "ML-DSA", "ml-kem", "ML-KEM", "slh-dsa", "SLH-DSA", "hss", "HSS", "xmss", "XMSS", "xmssmt", "XMSS^MT"))
+  @template.ui.select(label = "Type", name = "keyType", value = list.value("keyType"), options = KeyChoices.keyTypes())
   @template.ui.select(label = "Usage", name = "usage", value = list.value("usage"), options = List.of("", "All", "sign", "Sign", "verify", "Verify", "encrypt", "Encrypt", "decrypt", "Decrypt", "wrap", "Wrap", "unwrap", "Unwrap", "derive", "Derive"))
-  @template.ui.select(label = "State", name = "state", value = list.value("state"), options = List.of("", "All", "pre-active", "Pre-active", "active", "Active", "suspended", "Suspended", "deactivated", "Deactivated", "compromised", "Compromised", "no-usage", "No usage", "not-approved", "Not approved"))
+  @template.ui.select(label = "State", name = "state", value = list.value("state"), options = KeyChoices.states())
   @template.ui.select(label = "Unused for", name = "unusedDays", value = list.value("unusedDays"), options = List.of("", "Any time", "7", "7 days", "30", "30 days", "90", "90 days", "365", "A year"))
   <input type="hidden" name="sort" value="${list.value("sort")}">
   @template.ui.menu(about = "of the list", label = "Columns", content = @`

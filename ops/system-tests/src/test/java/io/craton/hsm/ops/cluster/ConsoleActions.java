@@ -57,6 +57,8 @@ final class ConsoleActions {
             entry("/slots/*/keys/*/compromise", AdminOperation.KEY_COMPROMISE),
             entry("/slots/*/keys/*/limits", AdminOperation.KEY_LIMIT_SET),
             entry("/slots/*/keys/*/limits/remove", AdminOperation.KEY_LIMIT_REMOVE),
+            entry("/slots/*/keys/*/schedule-deletion", AdminOperation.KEY_DELETION_SET),
+            entry("/slots/*/keys/*/cancel-deletion", AdminOperation.KEY_DELETION_CANCEL),
             entry("/slots/*/keys/*/rotate", AdminOperation.KEY_ROTATE),
             entry("/slots/*/keys/*/complete-rotation", AdminOperation.KEY_ROTATION_COMPLETE),
             entry("/slots/*/keys/*/schedule", AdminOperation.KEY_ROTATION_SET),
