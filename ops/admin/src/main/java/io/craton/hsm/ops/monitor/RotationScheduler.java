@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChanged;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.route.FaultText;
 import java.time.Duration;
@@ -220,23 +221,22 @@ public final class RotationScheduler {
 
     private Finding finding(SlotId slot, DueKeys token) {
         int others = token.due().size() - MAX_NAMED;
-        String named = token.due().stream()
-                .limit(MAX_NAMED)
-                .map(due -> describe(slot, due))
-                .collect(Collectors.joining(" "));
-        return Finding.shared(
+        return Finding.ofKeys(
                 AlertKind.ROTATION_OVERDUE,
                 token.token().isBlank() ? "slot " + slot.value() : token.token().strip(),
-                named + (others > 0 ? " Further overdue keys: " + others + "." : ""));
+                names -> token.due().stream()
+                                .limit(MAX_NAMED)
+                                .map(due -> "In " + Finding.token(token.token(), slot) + ", "
+                                        + names.apply(new KeyName(due.key(), due.name(), true)) + describe(slot, due))
+                                .collect(Collectors.joining(" "))
+                        + (others > 0 ? " Further overdue keys: " + others + "." : ""));
     }
 
-    /** Alerts go to monitoring systems, so they name handles and not labels. */
     private String describe(SlotId slot, DueKeys.Due due) {
         String reason = due.obstacle()
                 .map(KeyRefusal::text)
                 .or(() -> Optional.ofNullable(failures.get(new Job(slot, due))).map(Failure::reason))
                 .orElse("It is being attempted.");
-        return "Key " + Long.toUnsignedString(due.key().value()) + " in slot " + slot.value()
-                + (due.isDeletion() ? " is due for deletion: " : ": ") + reason;
+        return (due.isDeletion() ? " is due for deletion: " : " is due for rotation: ") + reason;
     }
 }

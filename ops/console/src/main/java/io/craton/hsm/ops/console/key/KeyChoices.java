@@ -22,7 +22,9 @@ public final class KeyChoices {
     /** The values of the filter {@code keyType}. */
     public static List<String> keyTypes() {
         return withAll(options(
-                Stream.of(KeyType.values()), KeyChoices::word, type -> word(type).toUpperCase(Locale.ROOT)));
+                Stream.of(KeyType.values()),
+                KeyChoices::word,
+                type -> word(type).toUpperCase(Locale.ROOT)));
     }
 
     /** The values of the filter {@code state}. */
@@ -34,7 +36,9 @@ public final class KeyChoices {
         String name = family.name().equals("generic-secret")
                 ? "Generic secret (HMAC)"
                 : family.name().toUpperCase(Locale.ROOT).replaceFirst("^ED", "Ed");
-        return name + (family.type().isSecret() ? " key" : " key pair") + (family.type().isStateful() ? " (stateful)" : "");
+        return name
+                + (family.type().isSecret() ? " key" : " key pair")
+                + (family.type().isStateful() ? " (stateful)" : "");
     }
 
     /** The name of the field that has the size. */
@@ -69,7 +73,8 @@ public final class KeyChoices {
                 KeyPurpose::word,
                 purpose -> text(purpose, family.type().isSecret()));
         return family.type() == KeyType.RSA
-                ? Stream.concat(single.stream(), Stream.of("sign,encrypt", "Sign and decrypt")).toList()
+                ? Stream.concat(single.stream(), Stream.of("sign,encrypt", "Sign and decrypt"))
+                        .toList()
                 : single;
     }
 

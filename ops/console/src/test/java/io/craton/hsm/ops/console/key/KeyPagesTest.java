@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
-import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
@@ -205,7 +205,11 @@ class KeyPagesTest {
         String list = page("/keys", "", Map.of());
         KeySpec.families().forEach(family -> assertThat(list).contains("<option value=\"" + family.name() + "\""));
 
-        assertThat(post("/slots/{slot}/generate", "0", "", "label=pq&type=ml-dsa&parameters=ML-DSA-87&validFrom=&validUntil=2999-12-31"))
+        assertThat(post(
+                        "/slots/{slot}/generate",
+                        "0",
+                        "",
+                        "label=pq&type=ml-dsa&parameters=ML-DSA-87&validFrom=&validUntil=2999-12-31"))
                 .isInstanceOf(FormResult.Done.class);
         assertThat(page("/slots/{slot}/keys/{key}", "name:pq", Map.of())).contains("ML-DSA-87", "Until 2999-12-31");
     }
@@ -218,7 +222,8 @@ class KeyPagesTest {
         assertThat(post("/slots/{slot}/keys/{key}/schedule-deletion", "0", key, "after=30d"))
                 .isInstanceOf(FormResult.Done.class);
         assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains("will be destroyed on", "Cancel deletion");
-        assertThat(post("/slots/{slot}/keys/{key}/cancel-deletion", "0", key, "")).isInstanceOf(FormResult.Done.class);
+        assertThat(post("/slots/{slot}/keys/{key}/cancel-deletion", "0", key, ""))
+                .isInstanceOf(FormResult.Done.class);
         assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).doesNotContain("Cancel deletion");
     }
 
@@ -226,8 +231,19 @@ class KeyPagesTest {
     void warnsBeforeADecryptionKeyIsRotated() {
         Map<String, String> view = Map.of("view", "versions");
         String key = keys.generate("aes", "data");
-        keys.as("orders", 1, session -> new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_ECB, MechanismParameters.None.NONE, new ObjectHandle(Long.parseLong(key))), Input.of(new byte[16])));
-        String warning = Change.read(KeyApi.VERSIONS, KeyFixture.done(keys.call(KeyApi.VERSIONS.operation(), key, Map.of()))).rotationWarning();
+        keys.as(
+                "orders",
+                1,
+                session -> new HsmRequest.Encrypt(
+                        session,
+                        new OperationSpec(
+                                Mechanism.AES_ECB,
+                                MechanismParameters.None.NONE,
+                                new ObjectHandle(Long.parseLong(key))),
+                        Input.of(new byte[16])));
+        String warning = Change.read(
+                        KeyApi.VERSIONS, KeyFixture.done(keys.call(KeyApi.VERSIONS.operation(), key, Map.of())))
+                .rotationWarning();
         open();
 
         assertThat(page("/slots/{slot}/keys/{key}", "name:data", view))
