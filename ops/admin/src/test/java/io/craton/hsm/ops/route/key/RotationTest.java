@@ -222,7 +222,7 @@ class RotationTest {
         assertThat(scheduler.findings())
                 .singleElement()
                 .asString()
-                .contains("demo", "Key " + key, "No application is logged in");
+                .contains("token \"demo\"", "a private key (handle " + key + ")", "No application is logged in");
 
         keys.logIn();
         poll();
