@@ -23,6 +23,7 @@ import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.crypto.CryptoModule;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -183,7 +184,13 @@ class ArchitectureTest {
                 // Only benchmarks make it write its file.
                 .and(not(equivalentTo(StageClock.class)))
                 .should()
-                .dependOnClassesThat(resideInAnyPackage(FRAMEWORKS_AND_FILES))
+                .dependOnClassesThat(resideInAnyPackage(FRAMEWORKS_AND_FILES).and(not(equivalentTo(InetAddress.class))))
+                // Certificates contain IP addresses. Parsing a literal needs no network.
+                .orShould()
+                .callMethodWhere(describe(
+                        "a name is resolved",
+                        call -> call.getTargetOwner().isEquivalentTo(InetAddress.class)
+                                && !call.getName().matches("ofLiteral|getAddress")))
                 .allowEmptyShould(true)
                 .check(classes);
     }

@@ -12,6 +12,7 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.x509.Der;
 import java.math.BigInteger;
+import java.security.MessageDigest;
 import java.security.spec.ECFieldFp;
 import java.security.spec.ECParameterSpec;
 import java.util.Arrays;
@@ -127,7 +128,8 @@ final class KeyAlgorithm {
                 .filter(curve -> numbers.equals(numbers(curve.parameters())))
                 .filter(curve -> EcCurve.of(curve)
                         .point(EcCurve.ecPoint(generator))
-                        .filter(point -> Arrays.equals(point, EcCurve.of(curve).generator()))
+                        .filter(point ->
+                                MessageDigest.isEqual(point, EcCurve.of(curve).generator()))
                         .isPresent())
                 .findFirst();
     }

@@ -14,6 +14,7 @@ import io.craton.hsm.crypto.encoding.RsaEncoding;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumMap;
@@ -62,7 +63,7 @@ final class OpenSshReader {
 
     void readPrivate(byte[] content) throws Der.MalformedException, GeneralSecurityException, KeyFileException {
         SshFields file = new SshFields(content, scratch);
-        if (!Arrays.equals(file.bytes(MAGIC.length), MAGIC)) {
+        if (!MessageDigest.isEqual(file.bytes(MAGIC.length), MAGIC)) {
             throw SshFields.damaged();
         }
         String cipher = file.name();
@@ -136,7 +137,7 @@ final class OpenSshReader {
     }
 
     private static void requireEqual(byte[] info, byte[] repeated) throws KeyFileException {
-        if (!Arrays.equals(info, repeated)) {
+        if (!MessageDigest.isEqual(info, repeated)) {
             throw SshFields.damaged();
         }
     }
