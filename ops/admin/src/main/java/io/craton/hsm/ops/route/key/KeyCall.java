@@ -11,11 +11,13 @@ import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Clearance;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.token.TokenWords;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,19 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
     ChangeSummary summary(UnaryOperator<String> words) {
         return TokenWords.describe(node, keys.slot(), api, token -> words.apply(token.name()))
                 .orThrow();
+    }
+
+    /**
+     * Refuses an approved call that would now do something else. A name can come to mean another key after the approval
+     * was checked.
+     */
+    void requireAsApproved(Supplier<ChangeSummary> change) {
+        api.clearance().approved().ifPresent(approved -> {
+            ChangeSummary now = change.get();
+            if (now.mayBeReworded() ? !now.basis().equals(approved.basis()) : !now.equals(approved)) {
+                throw Refusal.conflict(Clearance.OVERTAKEN);
+            }
+        });
     }
 
     /** The daily uses and recent users of each part of a version. */

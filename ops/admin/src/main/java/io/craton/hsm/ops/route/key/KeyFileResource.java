@@ -41,7 +41,7 @@ final class KeyFileResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.direct(KeyApi.IMPORT, call -> withPlan(call, (_, plan) -> run(plan)))
+                routes.direct(KeyApi.IMPORT, call -> withPlan(call, (file, plan) -> run(call, file, plan)))
                         .summarizedBy(api -> {
                             KeyCall<KeyFiles.Import> call = routes.open(api);
                             return withPlan(call, (file, plan) -> summary(call, file, plan));
@@ -108,7 +108,8 @@ final class KeyFileResource {
                         .orElse(""));
     }
 
-    private static KeyFiles.Imported run(KeyFileImport plan) {
+    private static KeyFiles.Imported run(KeyCall<KeyFiles.Import> call, KeyFile file, KeyFileImport plan) {
+        call.requireAsApproved(() -> summary(call, file, plan));
         KeyFileImport.Result result = plan.run();
         return new KeyFiles.Imported(
                 result.created().stream().map(KeyWords::handle).toList(), entries(plan), result.words());

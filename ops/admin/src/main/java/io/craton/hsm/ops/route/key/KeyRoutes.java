@@ -8,6 +8,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
@@ -76,11 +77,19 @@ public final class KeyRoutes {
     /** A route whose plan is shown to approvers if it needs any. */
     <Q extends Record, R extends Record> Route<Q, R> planned(
             Endpoint<Q, R> endpoint, Function<KeyCall<Q>, Plan<R>> planner) {
-        return direct(endpoint, call -> planner.apply(call).action().get()).summarizedBy(api -> {
+        return direct(endpoint, call -> execute(call, planner.apply(call))).summarizedBy(api -> {
             KeyCall<Q> call = open(api);
-            Plan<R> plan = planner.apply(call);
-            return call.summary(plan.words()).basedOn(plan.basis());
+            return summary(call, planner.apply(call));
         });
+    }
+
+    private static <R> R execute(KeyCall<?> call, Plan<R> plan) {
+        call.requireAsApproved(() -> summary(call, plan));
+        return plan.action().get();
+    }
+
+    private static ChangeSummary summary(KeyCall<?> call, Plan<?> plan) {
+        return call.summary(plan.words()).basedOn(plan.basis());
     }
 
     /** Reaches the token through the caller's token session, or without a session if the route names a slot. */

@@ -14,6 +14,7 @@ import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyStateView;
 import io.craton.hsm.ops.api.key.StateChanged;
 import io.craton.hsm.ops.api.key.StateRequest;
+import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.UnknownOutcome;
@@ -51,16 +52,24 @@ final class KeyStateResource {
      */
     private Route<StateRequest, StateChanged> route(
             Endpoint<StateRequest, StateChanged> endpoint, KeyState to, String verb, String how) {
-        return routes.direct(endpoint, call -> change(call, to)).summarizedBy(api -> {
-            KeyCall<StateRequest> call = routes.open(api);
-            Key key = target(call);
-            String reason = KeyWords.quote(call.request().reason());
-            return call.summary(token ->
-                            verb + KeyWords.of(key.selectedVersion()) + " in " + token + how + ", because " + reason)
-                    .basedOn(key.selected())
-                    .basedOn(to == KeyState.ACTIVE ? key.selectedVersion().changedMillis() : 0)
-                    .decidedByBasis();
-        });
+        return routes.direct(endpoint, call -> {
+                    Key key = target(call);
+                    call.requireAsApproved(() -> summary(call, key, to, verb, how));
+                    return change(call, key, to);
+                })
+                .summarizedBy(api -> {
+                    KeyCall<StateRequest> call = routes.open(api);
+                    return summary(call, target(call), to, verb, how);
+                });
+    }
+
+    private static ChangeSummary summary(KeyCall<StateRequest> call, Key key, KeyState to, String verb, String how) {
+        String reason = KeyWords.quote(call.request().reason());
+        return call.summary(token ->
+                        verb + KeyWords.of(key.selectedVersion()) + " in " + token + how + ", because " + reason)
+                .basedOn(key.selected())
+                .basedOn(to == KeyState.ACTIVE ? key.selectedVersion().changedMillis() : 0)
+                .decidedByBasis();
     }
 
     private static Key target(KeyCall<StateRequest> call) {
@@ -72,8 +81,7 @@ final class KeyStateResource {
         return call.key();
     }
 
-    private StateChanged change(KeyCall<StateRequest> call, KeyState to) {
-        Key key = target(call);
+    private StateChanged change(KeyCall<StateRequest> call, Key key, KeyState to) {
         String name = KeyWords.capitalized(call.keys().inWords(key));
         UnknownOutcome.checkBy(
                 call.api(),
