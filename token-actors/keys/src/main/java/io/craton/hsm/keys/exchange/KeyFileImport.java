@@ -121,7 +121,7 @@ public final class KeyFileImport {
             throw Refusal.malformed("The file has the same key under two aliases. Select one by its alias.");
         }
         String label = options.label().orElse(entry.alias());
-        List<Key.Version> same = names.versionsWith(publicKey);
+        List<Key.Version> same = names.versionsWith(publicKey, label);
         Optional<Key.Version> known = TokenNames.holder(same, label).filter(TokenNames::hasPrivateKey);
         if (known.isPresent() && !label.isEmpty() && !label.equals(known.get().label())) {
             throw Refusal.conflict("The token already has this key: "
@@ -158,7 +158,7 @@ public final class KeyFileImport {
             throw Refusal.malformed("The public key belongs to another private key.");
         }
         String label = options.label().orElse("");
-        List<Key.Version> same = names.versionsWith(publicKey);
+        List<Key.Version> same = names.versionsWith(publicKey, label);
         ImportedKey key = selected.or(() -> TokenNames.holder(same, label))
                 .map(it -> addedTo(it, options.label().orElse(it.label())))
                 .orElseGet(() -> created(label, same));
@@ -203,8 +203,9 @@ public final class KeyFileImport {
                 .map(ParsedCertificate::publicKey)
                 .distinct()
                 .toList();
+        String given = options.label().orElse("");
         for (Octets leaf : leaves) {
-            TokenNames.holder(names.versionsWith(leaf), options.label().orElse(""))
+            TokenNames.holder(names.versionsWith(leaf, given), given)
                     .ifPresent(version -> byPublicKey.put(leaf, certified(version)));
         }
         int meant = byPublicKey.isEmpty() ? leaves.size() : byPublicKey.size();
@@ -216,8 +217,8 @@ public final class KeyFileImport {
                     .filter(it -> it.publicKey().equals(leaves.getFirst()))
                     .findFirst()
                     .orElseThrow();
-            List<Key.Version> same = names.versionsWith(leaf.publicKey());
             String label = options.label().orElseGet(() -> labelOf(leaf));
+            List<Key.Version> same = names.versionsWith(leaf.publicKey(), label);
             byPublicKey.put(
                     leaf.publicKey(),
                     same.stream()
@@ -253,7 +254,7 @@ public final class KeyFileImport {
     /** Stores a certificate under its own name, or with the key of its CA if that has none yet. */
     private void issuer(ParsedCertificate certificate) {
         boolean isPresent = names.has(certificate);
-        ImportedKey key = TokenNames.holder(isPresent ? List.of() : names.versionsWith(certificate.publicKey()), "")
+        ImportedKey key = TokenNames.holder(isPresent ? List.of() : names.versionsWith(certificate.publicKey(), ""), "")
                 .filter(it -> it.certificates().isEmpty())
                 .map(it -> new ImportedKey(it.label(), it.id(), Optional.empty(), false))
                 .orElseGet(() -> new ImportedKey(labelOf(certificate), NewObjects.randomId(), Optional.empty(), false));

@@ -23,8 +23,11 @@ import java.util.stream.Stream;
 
 /** Looks up what a token already has of the keys in a file, and whether their names are free. */
 record TokenNames(KeyService keys) {
-    /** The versions that have an object with this public key. */
-    List<Key.Version> versionsWith(Octets publicKey) {
+    /**
+     * The versions that have an object with this public key. Any application can store a public key or certificate, so
+     * one without its private key counts only if an operator has created it, or if it has the label.
+     */
+    List<Key.Version> versionsWith(Octets publicKey, String label) {
         Attributes same = Attributes.builder()
                 .put(AttributeType.PUBLIC_KEY_INFO, publicKey)
                 .build();
@@ -34,7 +37,11 @@ record TokenNames(KeyService keys) {
                 versions.add(versionOf(handle));
             }
         }
-        return versions;
+        return versions.stream()
+                .filter(it -> hasPrivateKey(it)
+                        || isOfOperator(it)
+                        || (!label.isEmpty() && it.label().equals(label)))
+                .toList();
     }
 
     Key.Version versionOf(ObjectHandle part) {
@@ -88,21 +95,17 @@ record TokenNames(KeyService keys) {
                 .filter(part -> !key.hasId(part)
                         || (key.known.isEmpty() && !part.label().equals(key.label)))
                 .filter(part -> part.attributes().flag(AttributeType.MODIFIABLE) && !part.isTrusted())
-                .filter(part -> isOfOperator(part.handle()))
+                .filter(part -> isOfOperator(versionOf(part.handle())))
                 .toList();
     }
 
-    private boolean isOfOperator(ObjectHandle part) {
-        return versionOf(part)
-                .totals()
-                .created()
-                .filter(it -> it.user().isOperator())
-                .isPresent();
+    private static boolean isOfOperator(Key.Version version) {
+        return version.totals().created().filter(it -> it.user().isOperator()).isPresent();
     }
 
     /** The certificates that a key has, or will adopt. */
     Set<Octets> certificatesOf(ImportedKey key, Octets publicKey) {
-        return key.known.map(List::of).orElseGet(() -> versionsWith(publicKey)).stream()
+        return key.known.map(List::of).orElseGet(() -> versionsWith(publicKey, key.label)).stream()
                 .flatMap(version -> new KeyCertificates(keys).of(version).stream())
                 .map(object -> object.bytes(AttributeType.VALUE))
                 .collect(Collectors.toSet());

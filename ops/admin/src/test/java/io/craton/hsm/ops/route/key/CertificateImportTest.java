@@ -125,6 +125,22 @@ class CertificateImportTest {
     }
 
     @Test
+    void importsACertificateOfWhichAnApplicationHasACopy() {
+        ParsedCertificate planted = ParsedCertificate.parse(
+                        Octets.wrap(PemText.read("CERTIFICATE", run("certificate leaf -; cat leaf.pem"))
+                                .orElseThrow()))
+                .orElseThrow();
+        keys.as(
+                "tenant",
+                1,
+                session -> new HsmRequest.CreateObject(session, planted.template("planted", Octets.ofHex("01"))));
+
+        store(run("cat leaf.key leaf.pem"), "web");
+
+        assertHasOneName("web");
+    }
+
+    @Test
     void leavesTheCertificateOfACaInTheSameTokenAlone() {
         String chain = run("certificate ca - -set_serial 1; certificate leaf ca; cat leaf.pem ca.pem");
         store(run("certificate ca - -set_serial 2; cat ca.key ca.pem"), "ca");
