@@ -4,7 +4,6 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,11 +158,12 @@ final class PartDecisions {
         ObjectHandle handle = mainOf(existing.handle());
         Optional<KeyUser> creator =
                 keys.state().usage().of(handle).totals().created().map(UserAndTime::user);
-        if (creator.equals(Optional.of(creation.by().user()))) {
-            return true;
-        }
         // Without the data key, the public key stands for its private key.
         Part main = keys.part(handle).orElse(existing);
+        if (creator.equals(Optional.of(creation.by().user()))) {
+            // The key may have been handed over since, and an application's name may have been used again.
+            return permits(Set.of(Right.CREATE), main.attributes());
+        }
         boolean hasPrivateKey =
                 keys.state().object(handle).flatMap(StoredObject::material).isPresent();
         // Another application may have planted a public key or certificate, to be given the private key.
@@ -174,12 +175,14 @@ final class PartDecisions {
 
     /** An application that may only create objects must not attach them to the keys of others. */
     private boolean manages(Attributes key) {
+        return permits(Set.of(Right.CREATE), key) && (permits(Set.of(Right.DESTROY), key) || permits(Right.USE, key));
+    }
+
+    private boolean permits(Set<Right> oneOf, Attributes key) {
         if (policy == null) {
             policy = Requester.policyOf(creation.grants());
         }
-        SlotId slot = keys.state().slot();
-        return policy.permits(Right.CREATE, slot, key)
-                && (policy.permits(Right.DESTROY, slot, key) || policy.permitsOneOf(Right.USE, slot, key));
+        return policy.permitsOneOf(oneOf, keys.state().slot(), key);
     }
 
     private ObjectHandle mainOf(ObjectHandle object) {

@@ -97,6 +97,17 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void addsNothingToAKeyThatItsCreatorHasLost() {
+        actAs("tenant", "label=www allow=use,create");
+        ObjectHandle key = create(privateKey("www"));
+        actAs("tenant", "label=dns-* allow=use,create");
+        create(publicKey("dns-old", "www"));
+        actAs("anne", ALL);
+
+        assertThat(key(key).handles()).containsExactly(key);
+    }
+
+    @Test
     void letsAnApplicationAddACertificateToAKeyThatItManages() {
         ObjectHandle key = create(privateKey("www"));
         actAs("web", "label=www allow=use,create");
