@@ -201,17 +201,17 @@ public final class GrantChecks {
         if (!isGranted) {
             return call.access().deny(Denial.CHANGE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
         }
-        Outcome<Unit> dates = changesDates(before, after)
+        Outcome<Unit> lifecycle = changesLifecycle(before, after)
                 ? require(call, slot, Right.LIFECYCLE, before, Denial.LIFECYCLE_NOT_GRANTED)
                 : Outcome.OK;
-        return dates.flatMap(_ -> checkNames(call, session, before, after));
+        return lifecycle.flatMap(_ -> checkNames(call, session, before, after));
     }
 
-    /** The dates of a key decide its state. */
-    private static boolean changesDates(Attributes before, Attributes after) {
+    /** The dates of a key decide its state, and a limit can stop it. */
+    private static boolean changesLifecycle(Attributes before, Attributes after) {
         return before.objectClass().filter(ObjectClass::isKey).isPresent()
-                && Stream.of(AttributeType.START_DATE, AttributeType.END_DATE)
-                        .anyMatch(date -> !before.get(date).equals(after.get(date)));
+                && Stream.of(AttributeType.START_DATE, AttributeType.END_DATE, AttributeType.VENDOR_USAGE_LIMITS)
+                        .anyMatch(type -> !before.get(type).equals(after.get(type)));
     }
 
     public static Outcome<Unit> require(Call call, SlotId slot, Right right, Attributes object, Denial reason) {
