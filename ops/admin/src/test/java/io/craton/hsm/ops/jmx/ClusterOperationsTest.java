@@ -177,7 +177,7 @@ class ClusterOperationsTest {
 
         assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))
                 .isInstanceOf(IllegalStateException.class);
-        assertAudited("node.remove", "CONFLICT");
+        assertAudited("node.remove", "UNAVAILABLE");
         as(Role.CLUSTER_ADMIN).drain("n1", true);
         assertAudited("node.drain", AuditEntry.SUCCESS);
     }

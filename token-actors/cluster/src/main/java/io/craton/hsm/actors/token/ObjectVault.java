@@ -201,6 +201,8 @@ final class ObjectVault implements AutoCloseable {
                     it.written().forEach(object -> reopen(object.handle(), state));
                     it.destroyed().forEach(this::forget);
                 }
+                // Otherwise a search would find a stale entry, and change the index that it is reading.
+                case TokenEvent.SealedAgain it -> it.objects().forEach(object -> reopen(object.handle(), state));
                 case TokenEvent.ObjectDestroyed it -> forget(it.object());
                 // The data key of a token that is attended again must not wait for the next read.
                 case TokenEvent.UnattendedChanged _ -> follow(state);
@@ -224,8 +226,7 @@ final class ObjectVault implements AutoCloseable {
                         TokenEvent.ApplicationEvicted _,
                         TokenEvent.SessionEvicted _,
                         TokenEvent.EncryptionsReserved _,
-                        TokenEvent.UsesReported _,
-                        TokenEvent.SealedAgain _ -> {
+                        TokenEvent.UsesReported _ -> {
                     // No object changes. Access to private objects is checked when they are read.
                 }
             }

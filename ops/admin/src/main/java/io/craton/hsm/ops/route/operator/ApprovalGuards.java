@@ -20,6 +20,7 @@ import static io.craton.hsm.core.admin.AdminOperation.KEY_ACTIVATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_COMPROMISE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_CSR;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DEACTIVATE;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_DELETION_CANCEL;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DELETION_SET;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DESTROY;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_EXPORT;
@@ -161,6 +162,8 @@ final class ApprovalGuards {
             like(OBJECT_DESTROY, DESTRUCTION),
             like(KEY_DESTROY, DESTRUCTION),
             like(KEY_DELETION_SET, DESTRUCTION),
+            // A new schedule replaces the earlier one.
+            like(KEY_DELETION_SET, KEY_DELETION_CANCEL),
             like(MIGRATION_START, KEY_IMPORT, KEY_GENERATE),
             like(KEY_IMPORT, KEY_GENERATE),
             like(KEY_DEACTIVATE, KEY_SUSPEND, KEY_COMPROMISE),

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class BuildComparison {
     /** Jars, the client library, its command-line tools and the node's class path file. */
     private static final Pattern ARTEFACT = Pattern.compile(
-            "(ops/)?[a-z0-9-]+/target/(.+\\.jar|native/libcraton_hsm\\.so|native/craton-(token|load)|classpath)");
+            "([a-z0-9-]+/){1,2}target/(.+\\.jar|native/libcraton_hsm\\.so|native/craton-(token|load)|classpath)");
 
     /**
      * @param path relative to the repository root
