@@ -300,7 +300,7 @@ public final class FakeCluster implements AutoCloseable {
         return Objects.requireNonNull(nodes.get(node)).sealing();
     }
 
-    /** Makes all nodes seal under a new cluster key, keeping the former one. */
+    /** Makes all nodes seal under a new cluster key, keeping the former one. A key ring has room for three calls, also in a shared cluster. */
     void replaceKey() throws IOException {
         byte[] next = new byte[ClusterKey.BYTES];
         new SecureRandom().nextBytes(next);

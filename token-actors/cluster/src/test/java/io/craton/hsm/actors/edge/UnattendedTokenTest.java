@@ -98,27 +98,19 @@ class UnattendedTokenTest {
     }
 
     @Test
-    void hidesPrivateKeysUntilTheNodeLogsTheApplicationIn() throws IOException {
+    void logsInWithoutPinUnderANewClusterKeyAndLeader() throws IOException {
         Client web = new Client(WEB, "n3");
         assertThat(web.process.find(web.session)).doesNotContain(key);
         assertThat(web.sign().isDone()).isFalse();
 
+        Octets before = dataKey();
         cluster.replaceKey();
         assertThat(cluster.sealing("n1").tokens(1, List.of())).hasValue(0);
+        assertThat(dataKey()).isNotEqualTo(before);
         cluster.consensus().lead("n2");
 
         done(web.logInWithoutPin());
         done(web.sign());
-    }
-
-    @Test
-    void sealsItsDataKeyUnderANewClusterKey() throws IOException {
-        Octets before = dataKey();
-
-        cluster.replaceKey();
-
-        assertThat(cluster.sealing("n1").tokens(1, List.of())).hasValue(0);
-        assertThat(dataKey()).isNotEqualTo(before);
     }
 
     @Test

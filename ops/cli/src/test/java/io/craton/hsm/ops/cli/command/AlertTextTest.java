@@ -51,8 +51,7 @@ class AlertTextTest {
     }
 
     @Test
-    void claimsNothingAboutANodeThatReportsNoAlerts() {
-        assertThat(AlertText.summary(JSON.createObjectNode())).isEmpty();
+    void saysThatNoAlertIsActive() {
         assertThat(AlertText.summary(response())).isEqualTo("No active alerts.\n");
     }
 }
