@@ -40,6 +40,11 @@ final class Client {
         signRegularly();
     }
 
+    /** Only sends requests, as an operator does. */
+    void startAsOperator() {
+        askRegularly();
+    }
+
     private void askRegularly() {
         if (pending.size() < MAX_PENDING && world.now() >= world.quietUntil()) {
             pending.put(++sequence, nextOperation());
@@ -86,6 +91,9 @@ final class Client {
             return new ClientOperation.Open(true);
         }
         SessionHandle session = sessions.get(world.pick(sessions.size()));
+        if (world.workload() == World.Workload.LIFECYCLE) {
+            return world.operators().next(session);
+        }
         if (id.equals(World.ATTACKER)) {
             return new ClientOperation.LogIn(session, false);
         }

@@ -2,6 +2,9 @@ package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.lifecycle.KeyState;
+import java.util.Optional;
 
 /** A client's request to the token. */
 sealed interface ClientOperation {
@@ -26,11 +29,26 @@ sealed interface ClientOperation {
 
     record Destroy(SessionHandle session, ObjectHandle key) implements ClientOperation {}
 
+    /** An operator's request in the lifecycle workload. */
+    sealed interface OnKey extends ClientOperation {
+        Optional<SessionHandle> session();
+
+        ObjectHandle key();
+
+        default boolean suspends() {
+            return this instanceof ChangeKey it
+                    && it.change() instanceof KeyChange.SetState change
+                    && change.to() == KeyState.SUSPENDED;
+        }
+    }
+
+    record ChangeKey(Optional<SessionHandle> session, ObjectHandle key, KeyChange change) implements OnKey {}
+
     /** Whether the operation revokes access. */
     default boolean takesAway() {
         return switch (this) {
             case Open _, OpenAt _, LogIn _, Create _ -> false;
-            case Close _, CloseAll _, CloseParked _, LogOut _, Change _, Destroy _ -> true;
+            case Close _, CloseAll _, CloseParked _, LogOut _, Change _, Destroy _, OnKey _ -> true;
         };
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.craton.hsm.core.simulation.World.Workload;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ final class ClusterSimulationTest {
     void keepsAllInvariantsUnderFaults() {
         Tally total = new Tally();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            total.add(run(seed, Set.of()));
+            total.add(run(seed, Workload.KEYS));
         }
         System.out.println("seeds " + FIRST_SEED + ".." + (FIRST_SEED + SEEDS - 1) + ": " + total);
         assertThat(total.signatures).isGreaterThan(100 * SEEDS);
@@ -79,8 +80,23 @@ final class ClusterSimulationTest {
     }
 
     @Test
+    void keepsTheLifecycleOfKeysUnderFaults() {
+        long seeds = SEEDS / 10;
+        Tally total = new Tally();
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
+            total.add(run(seed, Workload.LIFECYCLE));
+        }
+        System.out.println("lifecycle: " + total);
+        assertThat(total.elections).isGreaterThan(2 * seeds);
+        assertThat(total.signatures).isGreaterThan(100 * seeds);
+        assertThat(total.suspensions).isGreaterThan(5 * seeds);
+    }
+
+    @Test
     void runsAlikeForTheSameSeed() {
-        assertThat(run(5, Set.of()).toString()).isEqualTo(run(5, Set.of()).toString());
+        for (Workload workload : List.of(Workload.KEYS, Workload.LIFECYCLE)) {
+            assertThat(run(5, workload).toString()).isEqualTo(run(5, workload).toString());
+        }
     }
 
     @ParameterizedTest
@@ -98,11 +114,11 @@ final class ClusterSimulationTest {
     }
 
     private static Stream<Deviation> mistakes() {
-        return Stream.of(Workload.KEYS, Workload.SEARCHES).flatMap(Deviation::of);
+        return Stream.of(Workload.KEYS, Workload.SEARCHES, Workload.LIFECYCLE).flatMap(Deviation::of);
     }
 
-    private static Tally run(long seed, Set<Deviation> deviations) {
-        World world = new World(seed, deviations);
+    private static Tally run(long seed, Workload workload) {
+        World world = new World(seed, Set.of(), workload);
         try {
             world.runUntil(DURATION);
         } catch (InvariantBroken e) {

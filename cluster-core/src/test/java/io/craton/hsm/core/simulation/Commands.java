@@ -47,6 +47,7 @@ final class Commands {
                         new StoredObject(key, UID, false, version(world), Optional.of(new SealedMaterial(MATERIAL))));
             case ClientOperation.Destroy(var session, ObjectHandle key) ->
                 new TokenCommand.DestroyObject(cause, session, key);
+            case ClientOperation.OnKey _ -> throw new IllegalArgumentException("decided by the lifecycle handler");
         };
     }
 

@@ -71,6 +71,9 @@ enum Deviation {
     /** As with key leases, a login waits for no node. */
     LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 3),
 
+    /** A suspension is acknowledged at once if the key is already suspended, although that may not be settled. */
+    SUSPENDED_KEY_ANSWERED_AT_ONCE(Workload.LIFECYCLE, 1),
+
     /** A node parks a session that still has objects. */
     PARKED_WITH_OBJECTS(Workload.REQUESTS, 1),
     /** The client parks and resumes a session although a request in it may still take effect. */

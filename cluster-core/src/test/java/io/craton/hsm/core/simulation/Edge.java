@@ -138,6 +138,9 @@ final class Edge {
     private void begin(Operation operation) {
         KeyEntry entry = usable(operation.use());
         if (entry != null) {
+            if (!entry.signsAt(world.clusterMillis())) {
+                return;
+            }
             long duration = world.chance(20) ? 3 * World.SECOND : 5 * World.MILLI;
             node.delicately(world.between(World.MILLI, duration), _ -> finish(operation, entry));
             return;

@@ -42,6 +42,7 @@ final class Invariants {
     private final Set<ObjectInSlot> removed = new HashSet<>();
     private final Map<ObjectInSlot, RequestId> creators = new HashMap<>();
     private final Tally tally = new Tally();
+    private final LifecycleInvariants lifecycle = new LifecycleInvariants(tally);
 
     /** @param session empty for the token itself */
     private record Journalled(SlotId slot, Optional<SessionHandle> session) {}
@@ -52,6 +53,10 @@ final class Invariants {
 
     Tally tally() {
         return tally;
+    }
+
+    LifecycleInvariants lifecycle() {
+        return lifecycle;
     }
 
     void leads(int node, long term) {
@@ -93,6 +98,9 @@ final class Invariants {
             before.taken(event, after.state()).forEach(it -> taken.put(it, after.epoch(it)));
             takesEffectOnce(request, event);
         });
+        if (event instanceof TokenEvent.KeyEvent it) {
+            lifecycle.committed(it, after);
+        }
         neverAgain(event);
         pins(event, before.state(), after.state());
     }
@@ -214,6 +222,7 @@ final class Invariants {
     /** A node returns a signature. */
     void signed(KeyEntry entry) {
         tally.signatures++;
+        lifecycle.signed(entry);
         ObjectHandle key = entry.key().handle();
         require(
                 entry.keyEpoch() >= acknowledged.getOrDefault(key, 0L),

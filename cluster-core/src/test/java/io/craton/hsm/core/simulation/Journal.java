@@ -32,7 +32,7 @@ final class Journal {
 
     Journal(World world) {
         this.world = world;
-        world.slots().forEach(slot -> tokens.put(slot, new TokenRecord(TokenHistory.of(World.initial(slot)), 0)));
+        world.slots().forEach(slot -> tokens.put(slot, new TokenRecord(TokenHistory.of(world.initial(slot)), 0)));
     }
 
     TokenRecord token(SlotId slot) {

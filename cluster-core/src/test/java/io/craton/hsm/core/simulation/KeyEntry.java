@@ -1,6 +1,9 @@
 package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.StoredObject;
 
 /**
@@ -9,4 +12,18 @@ import io.craton.hsm.core.token.StoredObject;
  * @param keyEpoch how often the key had been changed when it was read; known to the checks only
  * @param loginEpoch how often the application's login had ended; known to the checks only
  */
-record KeyEntry(StoredObject key, ApplicationId application, long keyEpoch, long loginEpoch) {}
+record KeyEntry(StoredObject key, ApplicationId application, KeyValidity validity, long keyEpoch, long loginEpoch) {
+    static KeyEntry of(TokenHistory token, StoredObject key, ApplicationId application) {
+        KeyLifecycles keys = token.state().lifecycles();
+        return new KeyEntry(
+                key,
+                application,
+                keys.states().of(key.handle()).validity(),
+                token.epoch(key.handle()),
+                token.epoch(application));
+    }
+
+    boolean signsAt(long millis) {
+        return validity.stateAt(millis).permits(Operation.SIGN);
+    }
+}

@@ -10,6 +10,7 @@ import io.craton.hsm.core.lease.Settlement;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ final class LeaseGrantor {
         Optional<KeyEntry> entry = now.state()
                 .object(it.key())
                 .filter(key -> mayUse(now, it.application(), key))
-                .map(key -> new KeyEntry(key, it.application(), now.epoch(key.handle()), now.epoch(it.application())));
+                .map(key -> KeyEntry.of(now, key, it.application()));
         world.invariants().shown(it.key(), now.epoch(it.key()));
         world.invariants().shown(it.application(), now.epoch(it.application()));
         node.send(it.node(), new Message.Fetched(it.ask(), term, now.state().stamp(), entry));
@@ -122,7 +123,9 @@ final class LeaseGrantor {
         TokenHistory at = before;
         for (TokenEvent event : events) {
             TokenHistory next = at.after(event);
-            for (Object taken : at.taken(event, next.state())) {
+            Set<Object> revoked =
+                    event instanceof TokenEvent.KeyEvent it ? new HashSet<>(it.revoked()) : at.taken(event, next.state());
+            for (Object taken : revoked) {
                 switch (taken) {
                     case ObjectHandle key -> keys.add(key);
                     case ApplicationId application -> applications.add(application);

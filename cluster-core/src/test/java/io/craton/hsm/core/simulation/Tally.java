@@ -20,6 +20,7 @@ final class Tally {
     long departures;
     long receipts;
     long restored;
+    long suspensions;
 
     void add(Tally other) {
         steps += other.steps;
@@ -40,6 +41,7 @@ final class Tally {
         departures += other.departures;
         receipts += other.receipts;
         restored += other.restored;
+        suspensions += other.suspensions;
     }
 
     @Override
@@ -50,6 +52,6 @@ final class Tally {
                 + pauses + ", crashes " + crashes + ", sessions taken over " + takeOvers + ", searches " + searches
                 + ", receipts " + receipts + ", restored from receipts " + restored
                 + ", parked sessions resumed " + resumed + ", expired " + expired
-                + ", applications gone from a node " + departures;
+                + ", applications gone from a node " + departures + ", acknowledged suspensions " + suspensions;
     }
 }

@@ -38,6 +38,7 @@ final class TokenCopy {
     private final long writer;
     private final LeaseGrantor leases;
     private final SearchGrantor searches;
+    private final LifecycleHandler lifecycle;
     private final Deque<Runnable> stash = new ArrayDeque<>();
     private final Set<RequestId> checkingPin = new HashSet<>();
 
@@ -61,6 +62,7 @@ final class TokenCopy {
         this.head = written.head();
         this.leases = new LeaseGrantor(world, node, term, this::chronicle);
         this.searches = new SearchGrantor(world, node, term, isRestart, chronicle.state(), () -> !stopped);
+        this.lifecycle = new LifecycleHandler(world, node, this, leases);
         world.searches().known(head, chronicle.state());
         leases.open();
         tick();
@@ -73,7 +75,7 @@ final class TokenCopy {
                 : from;
     }
 
-    private TokenHistory chronicle() {
+    TokenHistory chronicle() {
         return chronicle;
     }
 
@@ -193,6 +195,10 @@ final class TokenCopy {
     }
 
     private void request(Message.Request it) {
+        if (it.operation() instanceof ClientOperation.OnKey operation) {
+            inTurn(() -> lifecycle.decide(it.cause(), operation));
+            return;
+        }
         RequestId request = it.cause().request();
         if (checkingPin.contains(request)) {
             return;
@@ -277,7 +283,7 @@ final class TokenCopy {
         });
     }
 
-    private void persist(List<TokenEvent> events, Runnable then) {
+    void persist(List<TokenEvent> events, Runnable then) {
         if (events.isEmpty()) {
             then.run();
             return;
@@ -332,7 +338,7 @@ final class TokenCopy {
         });
     }
 
-    private void answer(Cause cause, Reply reply) {
+    void answer(Cause cause, Reply reply) {
         Message.Relayed asker = relayed.get(cause.request());
         if (asker == null) {
             world.tell(cause.request().application(), new Message.Answer(cause.request(), reply));

@@ -3,11 +3,13 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.pcollections.HashTreePMap;
@@ -36,12 +38,24 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
     Set<Object> taken(TokenEvent event, TokenState next) {
         Set<Object> taken = new HashSet<>();
         keyOf(event).ifPresent(taken::add);
+        if (event instanceof TokenEvent.KeyEvent) {
+            // Compares the states, so that the checks do not depend on what the event claims to revoke.
+            state.objects().keySet().stream()
+                    .filter(key -> !leased(state, key).equals(leased(next, key)))
+                    .forEach(taken::add);
+        }
         for (ApplicationId application : state.applications().keySet()) {
             if (state.login(application).isPresent() && next.login(application).isEmpty()) {
                 taken.add(application);
             }
         }
         return taken;
+    }
+
+    /** What a lease holder relies on. */
+    private static List<Object> leased(TokenState token, ObjectHandle key) {
+        KeyLifecycles keys = token.lifecycles();
+        return List.of(token.object(key), keys.states().of(key), keys.limits().key(key).limits());
     }
 
     private static Optional<ObjectHandle> keyOf(TokenEvent event) {

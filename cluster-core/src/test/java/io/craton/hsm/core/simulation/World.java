@@ -57,6 +57,7 @@ final class World {
     private final Invariants invariants = new Invariants();
     private final Network network;
     private final Nemesis nemesis = new Nemesis(this);
+    private final KeyOperators operators = new KeyOperators(this);
     private final List<Node> nodes = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
     private final List<RoamingClient> roamers = new ArrayList<>();
@@ -77,6 +78,8 @@ final class World {
         RECEIPTS(List.of(TOKEN, IDLE_TOKEN)),
         /** Like {@link #KEYS}, and they also search at every node. */
         SEARCHES(List.of(TOKEN)),
+        /** Operators suspend keys, and an application uses them at every node. */
+        LIFECYCLE(List.of(TOKEN)),
         /** They open a session for each request, and move. */
         REQUESTS(List.of(TOKEN)),
         /** They work at one node at a time, and move. On the idle token they only have sessions, which they seldom use. */
@@ -108,6 +111,13 @@ final class World {
             case SEARCHES -> {
                 useKeys(seed);
                 clients.forEach(Client::searchRegularly);
+            }
+            case LIFECYCLE -> {
+                nodes.forEach(Node::start);
+                clients.add(new Client(this, application(0)));
+                clients.add(new Client(this, application(1)));
+                clients.forEach(Client::startAsOperator);
+                operators.signRegularly(application(2));
             }
             case REQUESTS -> {
                 nodes.forEach(Node::start);
@@ -149,13 +159,14 @@ final class World {
     }
 
     /** The token every run begins with: initialised, with a user PIN. */
-    static TokenState initial(SlotId slot) {
+    TokenState initial(SlotId slot) {
         WrappedSecret pin = new WrappedSecret(Octets.ofHex("00"), 1, RIGHT_PIN);
         Cause cause = new Cause(new RequestId(application(98), 1), 0);
         TokenState blank = TokenState.blank(slot);
         TokenState initialized = TokenMachine.evolve(
                 blank, new TokenEvent.TokenInitialized(cause, "simulated", "0123456789abcdef", pin));
-        return TokenMachine.evolve(initialized, new TokenEvent.PinSet(cause, Role.USER, pin));
+        TokenState ready = TokenMachine.evolve(initialized, new TokenEvent.PinSet(cause, Role.USER, pin));
+        return workload == Workload.LIFECYCLE ? KeyOperators.withKeys(ready, cause) : ready;
     }
 
     /** Runs until the virtual time, or throws {@link InvariantBroken}. */
@@ -205,6 +216,11 @@ final class World {
         return now;
     }
 
+    /** The time on which the nodes agree. */
+    long clusterMillis() {
+        return now / MILLI;
+    }
+
     /** A number in {@code from..to}. */
     long between(long from, long to) {
         return random.nextLong(from, to + 1);
@@ -245,6 +261,10 @@ final class World {
 
     SearchModel searches() {
         return searches;
+    }
+
+    KeyOperators operators() {
+        return operators;
     }
 
     Nemesis nemesis() {

@@ -1,0 +1,77 @@
+package io.craton.hsm.core.simulation;
+
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.PlainObjects;
+import io.craton.hsm.core.token.Requester;
+import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenEvent.Cause;
+import io.craton.hsm.core.token.TokenMachine;
+import io.craton.hsm.core.token.TokenState;
+import java.util.List;
+
+/** The leader's side of the lifecycle workload, using the real decisions. Part of one {@link TokenCopy}. */
+final class LifecycleHandler {
+    private final World world;
+    private final Node node;
+    private final TokenCopy copy;
+    private final LeaseGrantor leases;
+
+    LifecycleHandler(World world, Node node, TokenCopy copy, LeaseGrantor leases) {
+        this.world = world;
+        this.node = node;
+        this.copy = copy;
+        this.leases = leases;
+    }
+
+    void decide(Cause cause, ClientOperation.OnKey operation) {
+        TokenState state = copy.chronicle().state();
+        TokenCommand command =
+                new TokenCommand.ChangeKey(command(cause, operation), new KeyClock(world.clusterMillis(), true, 0));
+        switch (TokenMachine.decide(state, command, new PlainObjects(state))) {
+            case Decision.Refused<TokenEvent>(Fault fault) -> copy.answer(cause, new Reply.Refused(fault));
+            case Decision.Repeated<TokenEvent>(Result result, boolean _) -> unchanged(cause, operation, result);
+            case Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result) -> {
+                if (events.isEmpty()) {
+                    unchanged(cause, operation, result);
+                } else {
+                    copy.persist(events, () -> whenSettled(cause, operation, result, copy.chronicle()));
+                }
+            }
+        }
+    }
+
+    private KeyCommand command(Cause cause, ClientOperation.OnKey operation) {
+        Requester by = KeyOperators.requester(cause, operation);
+        return switch (operation) {
+            case ClientOperation.ChangeKey it -> new KeyCommand.Apply(by, it.key(), it.change());
+        };
+    }
+
+    /** The first attempt may be committed and not settled, also if another leader has decided it. */
+    private void unchanged(Cause cause, ClientOperation.OnKey operation, Result result) {
+        TokenHistory decided = copy.chronicle();
+        node.raft().confirmLeadership(copy.term(), () -> {
+            if (world.deviates(Deviation.SUSPENDED_KEY_ANSWERED_AT_ONCE) && operation.suspends()) {
+                answer(cause, operation, result, decided);
+            } else {
+                whenSettled(cause, operation, result, decided);
+            }
+        });
+    }
+
+    private void whenSettled(Cause cause, ClientOperation.OnKey operation, Result result, TokenHistory decided) {
+        leases.whenSettled(decided.state().stamp(), () -> answer(cause, operation, result, decided));
+    }
+
+    private void answer(Cause cause, ClientOperation.OnKey operation, Result result, TokenHistory decided) {
+        node.delicately(0, _ -> {
+            world.invariants().lifecycle().answered(cause.request(), operation, result, decided);
+            copy.answer(cause, new Reply.Done(result));
+        });
+    }
+}
