@@ -90,6 +90,8 @@ final class ClusterSimulationTest {
         assertThat(total.elections).isGreaterThan(2 * seeds);
         assertThat(total.signatures).isGreaterThan(100 * seeds);
         assertThat(total.suspensions).isGreaterThan(5 * seeds);
+        assertThat(total.rotations).isGreaterThan(2 * seeds);
+        assertThat(total.lateRotations).isGreaterThan(seeds);
     }
 
     @Test

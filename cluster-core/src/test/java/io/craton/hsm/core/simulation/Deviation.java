@@ -73,6 +73,8 @@ enum Deviation {
 
     /** A suspension is acknowledged at once if the key is already suspended, although that may not be settled. */
     SUSPENDED_KEY_ANSWERED_AT_ONCE(Workload.LIFECYCLE, 1),
+    /** A rotation replaces whichever version is current, and not the one that the request names. */
+    ANY_CURRENT_VERSION_ROTATED(Workload.LIFECYCLE, 1),
 
     /** A node parks a session that still has objects. */
     PARKED_WITH_OBJECTS(Workload.REQUESTS, 1),

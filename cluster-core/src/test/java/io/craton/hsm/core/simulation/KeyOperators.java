@@ -5,7 +5,11 @@ import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -28,7 +32,12 @@ import java.util.Optional;
 
 /** The lifecycle workload: operators change keys, while an application signs with them on every node. */
 final class KeyOperators {
-    private static final List<ObjectHandle> KEYS = List.of(ObjectHandle.ofToken(1), ObjectHandle.ofToken(2));
+    /** The first version of the key that is rotated. */
+    static final ObjectHandle ROTATED = ObjectHandle.ofToken(1);
+
+    static final String ROTATED_NAME = "rotated";
+
+    private static final ObjectHandle LASTING = ObjectHandle.ofToken(2);
     private static final KeyUser OPERATOR = new KeyUser("anne", true);
 
     private final World world;
@@ -39,9 +48,8 @@ final class KeyOperators {
 
     /** The token with the keys that every run begins with. */
     static TokenState withKeys(TokenState token, Cause cause) {
-        List<StoredObject> keys = KEYS.stream()
-                .map(key -> secretKey(-key.value(), "key" + key.value()).withHandle(key))
-                .toList();
+        List<StoredObject> keys = List.of(
+                secretKey(-1, ROTATED_NAME).withHandle(ROTATED), secretKey(-2, "lasting").withHandle(LASTING));
         return TokenMachine.evolve(token, new TokenEvent.ObjectsCreated(cause, keys, new UserAndTime(OPERATOR, 0)));
     }
 
@@ -73,12 +81,31 @@ final class KeyOperators {
     }
 
     private ObjectHandle anyKey() {
-        return KEYS.get(world.pick(KEYS.size()));
+        List<VersionRecord> versions = versions(known());
+        return world.chance(500)
+                ? LASTING
+                : versions.get(Math.max(0, versions.size() - 1 - world.pick(2))).key();
+    }
+
+    /** The versions of the rotated key, oldest first. */
+    static List<VersionRecord> versions(TokenState token) {
+        return token.lifecycles().versions().seriesOf(VersionRecord.first(ROTATED, 1));
+    }
+
+    static VersionRecord current(TokenState token) {
+        List<VersionRecord> current = versions(token).stream()
+                .filter(version -> version.stage() == Key.Stage.CURRENT)
+                .toList();
+        Invariants.require(current.size() == 1, "a key has " + current.size() + " current versions");
+        return current.getFirst();
     }
 
     /** Without a session the token records no result, so it decides every retry again. */
     ClientOperation next(SessionHandle open) {
         Optional<SessionHandle> session = Optional.of(open).filter(_ -> world.chance(500));
+        if (world.chance(300)) {
+            return rotation(session);
+        }
         ObjectHandle key = anyKey();
         StateRecord state = known().lifecycles().states().of(key);
         if (state.state() == KeyState.SUSPENDED && world.chance(800)) {
@@ -86,5 +113,23 @@ final class KeyOperators {
             return new ClientOperation.ChangeKey(session, key, new KeyChange.SetState(KeyState.ACTIVE, "", since));
         }
         return new ClientOperation.ChangeKey(session, key, new KeyChange.SetState(KeyState.SUSPENDED, "", 0));
+    }
+
+    private ClientOperation rotation(Optional<SessionHandle> session) {
+        long overlapMillis = world.chance(300) ? 0 : world.between(1, 20_000);
+        VersionRecord newest = versions(known()).getLast();
+        if (newest.stage() == Key.Stage.STAGED && world.chance(800)) {
+            return new ClientOperation.ChangeKey(
+                    session, newest.key(), new KeyChange.CompleteRotation(overlapMillis, true));
+        }
+        int outdatedBy = world.chance(200) ? 1 : 0;
+        VersionTerms terms = new VersionTerms(
+                Math.max(1, current(known()).number() - outdatedBy),
+                overlapMillis,
+                world.chance(300) ? Staging.ALWAYS : Staging.NEVER);
+        ClientOperation.Rotate rotation =
+                new ClientOperation.Rotate(session, ROTATED, terms, secretKey(world.nextUnique(), "next"));
+        world.invariants().lifecycle().requested(rotation);
+        return rotation;
     }
 }

@@ -2,6 +2,7 @@ package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.PlainObjects;
@@ -13,6 +14,7 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.util.List;
+import java.util.Optional;
 
 /** The leader's side of the lifecycle workload, using the real decisions. Part of one {@link TokenCopy}. */
 final class LifecycleHandler {
@@ -49,7 +51,17 @@ final class LifecycleHandler {
         Requester by = KeyOperators.requester(cause, operation);
         return switch (operation) {
             case ClientOperation.ChangeKey it -> new KeyCommand.Apply(by, it.key(), it.change());
+            case ClientOperation.Rotate it ->
+                new KeyCommand.AddVersion(
+                        by, it.key(), Optional.of(terms(it.terms())), Optional.empty(), List.of(it.successor()));
         };
+    }
+
+    private VersionTerms terms(VersionTerms asked) {
+        int current = KeyOperators.current(copy.chronicle().state()).number();
+        return world.deviates(Deviation.ANY_CURRENT_VERSION_ROTATED)
+                ? new VersionTerms(current, asked.overlapMillis(), asked.staging())
+                : asked;
     }
 
     /** The first attempt may be committed and not settled, also if another leader has decided it. */

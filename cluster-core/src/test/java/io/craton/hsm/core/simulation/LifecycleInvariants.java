@@ -1,13 +1,23 @@
 package io.craton.hsm.core.simulation;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.token.PlainObjects;
 import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The invariants of the lifecycle workload. It sees every committed event, every answer and every signature. */
 final class LifecycleInvariants {
@@ -22,6 +32,15 @@ final class LifecycleInvariants {
     /** By key, the epoch of its latest committed activation. */
     private final Map<ObjectHandle, Long> activated = new HashMap<>();
 
+    /** By the uid of its successor, the number of the version that a rotation is meant to replace. */
+    private final Map<Octets, Integer> requested = new HashMap<>();
+
+    private final Set<Integer> rotated = new HashSet<>();
+
+    /** The uids of the acknowledged versions. */
+    private final Map<ObjectHandle, Octets> versions = new HashMap<>();
+
+    private TokenState committed = TokenState.blank(World.TOKEN);
     private TokenState answered = TokenState.blank(World.TOKEN);
 
     LifecycleInvariants(Tally tally) {
@@ -33,12 +52,62 @@ final class LifecycleInvariants {
         return answered;
     }
 
+    void requested(ClientOperation.Rotate rotation) {
+        requested.put(rotation.successor().uid(), rotation.terms().ifVersion());
+    }
+
     void committed(TokenEvent.KeyEvent event, TokenHistory after) {
+        TokenState before = committed;
+        committed = after.state();
         switch (event) {
+            case TokenEvent.KeyRotated it -> rotated(it, before);
             case TokenEvent.KeyRequestDone it -> concluded.put(it.cause().request(), after);
             case TokenEvent.KeyStatesChanged it
             when it.change().to() == KeyState.ACTIVE -> it.keys().forEach(key -> activated.put(key, after.epoch(key)));
             case TokenEvent.KeyEvent _ -> {}
+        }
+        requireAcknowledgedVersions();
+    }
+
+    private void rotated(TokenEvent.KeyRotated event, TokenState before) {
+        for (StoredObject object : event.objects()) {
+            Integer replaced = requested.get(object.uid());
+            if (replaced != null && before.object(object.handle()).isEmpty()) {
+                Invariants.require(rotated.add(replaced), "two rotations of one version took effect");
+                tally.rotations++;
+            }
+        }
+        PlainObjects reader = new PlainObjects(committed);
+        Optional<Octets> name = Optional.of(Octets.wrap(KeyOperators.ROTATED_NAME.getBytes(StandardCharsets.UTF_8)));
+        List<ObjectHandle> named = committed.objects().values().stream()
+                .filter(object -> reader.read(object)
+                        .flatMap(it -> it.bytes(AttributeType.LABEL))
+                        .equals(name))
+                .map(StoredObject::handle)
+                .toList();
+        Invariants.require(
+                named.equals(List.of(KeyOperators.current(committed).key())),
+                "the name of a key does not find exactly its current version");
+    }
+
+    private void requireAcknowledgedVersions() {
+        Map<ObjectHandle, Octets> present = new HashMap<>();
+        KeyOperators.versions(committed)
+                .forEach(version -> committed.object(version.key()).ifPresent(it -> present.put(it.handle(), it.uid())));
+        Invariants.require(present.entrySet().containsAll(versions.entrySet()), "an acknowledged version is lost");
+    }
+
+    /** A rotation gets its own version, or is told that it came second only if another one took effect. */
+    private void answered(ClientOperation.Rotate rotation, Result result) {
+        if (result instanceof Result.Objects(List<ObjectHandle> created)) {
+            Octets uid = rotation.successor().uid();
+            Invariants.require(
+                    versions.computeIfAbsent(created.getFirst(), _ -> uid).equals(uid),
+                    "two rotations were given the same version");
+            requireAcknowledgedVersions();
+        } else if (result.equals(new Result.KeyRefused(KeyRefusal.NOT_CURRENT))) {
+            Invariants.require(rotated.contains(rotation.terms().ifVersion()), "no rotation of a version took effect");
+            tally.lateRotations++;
         }
     }
 
@@ -46,6 +115,9 @@ final class LifecycleInvariants {
     void answered(RequestId request, ClientOperation.OnKey operation, Result result, TokenHistory decided) {
         if (decided.state().stamp() > answered.stamp()) {
             answered = decided.state();
+        }
+        if (operation instanceof ClientOperation.Rotate rotation) {
+            answered(rotation, result);
         }
         if (result instanceof Result.KeyRefused) {
             return;

@@ -21,6 +21,8 @@ final class Tally {
     long receipts;
     long restored;
     long suspensions;
+    long rotations;
+    long lateRotations;
 
     void add(Tally other) {
         steps += other.steps;
@@ -42,6 +44,8 @@ final class Tally {
         receipts += other.receipts;
         restored += other.restored;
         suspensions += other.suspensions;
+        rotations += other.rotations;
+        lateRotations += other.lateRotations;
     }
 
     @Override
@@ -52,6 +56,6 @@ final class Tally {
                 + pauses + ", crashes " + crashes + ", sessions taken over " + takeOvers + ", searches " + searches
                 + ", receipts " + receipts + ", restored from receipts " + restored
                 + ", parked sessions resumed " + resumed + ", expired " + expired
-                + ", applications gone from a node " + departures + ", acknowledged suspensions " + suspensions;
+                + ", applications gone from a node " + departures + ", acknowledged suspensions " + suspensions + ", rotations " + rotations + ", rotations that came second " + lateRotations;
     }
 }
