@@ -9,6 +9,7 @@ import static io.craton.hsm.core.token.TokenBuilder.PUBLIC_OBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Golden;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -17,9 +18,15 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
@@ -36,6 +43,7 @@ import org.junit.jupiter.api.Test;
 final class TokenMachineTableTest {
     private static final SessionHandle FIRST = SessionHandle.of(TokenBuilder.SLOT, 1);
     private static final long FRESH = 1_000;
+    private static final KeyClock CLOCK = new KeyClock(1_000, true, 0);
 
     private static Map<String, TokenState> states() {
         Map<String, TokenState> states = new LinkedHashMap<>();
@@ -205,10 +213,12 @@ final class TokenMachineTableTest {
     }
 
     private static TokenCommand changeKey(Optional<Requester.InSession> session, KeyChange change) {
-        Requester by = new Requester(
+        return new TokenCommand.ChangeKey(new KeyCommand.Apply(requester(session), PRIVATE_OBJECT, change), CLOCK);
+    }
+
+    private static Requester requester(Optional<Requester.InSession> session) {
+        return new Requester(
                 TokenBuilder.BY.user(), Requester.grantsOf(AccessPolicy.UNRESTRICTED, TokenBuilder.SLOT), session);
-        return new TokenCommand.ChangeKey(
-                new KeyCommand.Apply(by, PRIVATE_OBJECT, change), new KeyClock(1_000, true, 0));
     }
 
     private static TokenCommand change(Cause cause, ObjectHandle object, boolean isPrivate) {
@@ -225,7 +235,88 @@ final class TokenMachineTableTest {
                                         + shown(TokenMachine.decide(state.getValue(), it.getValue())) + "\n")
                                 .collect(Collectors.joining()))
                 .collect(Collectors.joining("\n"));
-        Golden.verify(Path.of("src/test/resources/io/craton/hsm/core/token/decisions.txt"), table);
+        Golden.verify(Path.of("src/test/resources/io/craton/hsm/core/token/decisions.txt"), table + rotationTable());
+    }
+
+    /** A rotation reads attributes, so it has states of its own, in which the first object is a secret key. */
+    private static String rotationTable() {
+        StringBuilder table = new StringBuilder();
+        rotationStates().forEach((name, state) -> {
+            table.append("\n# ").append(name).append('\n');
+            rotations(state)
+                    .forEach((what, command) -> table.append(what)
+                            .append(": ")
+                            .append(shown(TokenMachine.decide(state, command, new PlainObjects(state))))
+                            .append('\n'));
+        });
+        return table.toString();
+    }
+
+    private static Map<String, TokenState> rotationStates() {
+        Requester operator = requester(Optional.empty());
+        Map<String, TokenState> states = new LinkedHashMap<>();
+        states.put("key with one version", withKey(true));
+        states.put("key with one version, read-only session", withKey(false));
+        states.put("key with a staged version", withKey(true, addVersion(operator, 1, Staging.ALWAYS, 2)));
+        states.put("rotated key", withKey(true, addVersion(operator, 1, Staging.NEVER, 2)));
+        states.put(
+                "suspended key",
+                withKey(
+                        true,
+                        new KeyCommand.Apply(
+                                operator, PUBLIC_OBJECT, new KeyChange.SetState(KeyState.SUSPENDED, "test", 0))));
+        return states;
+    }
+
+    private static TokenState withKey(boolean readWrite, KeyCommand... changes) {
+        TokenBuilder token = readyWith(readWrite);
+        token.evolve(new TokenEvent.ObjectsCreated(
+                token.next(APP), List.of(secretKey(1).withHandle(PUBLIC_OBJECT)), TokenBuilder.BY));
+        for (KeyCommand change : changes) {
+            Decision<TokenEvent> decision = TokenMachine.decide(
+                    token.state(), new TokenCommand.ChangeKey(change, CLOCK), new PlainObjects(token.state()));
+            ((Decision.Accepted<TokenEvent>) decision).events().forEach(token::evolve);
+        }
+        return token.state();
+    }
+
+    private static Map<String, TokenCommand> rotations(TokenState state) {
+        Requester by = requester(Optional.of(new Requester.InSession(FIRST, TokenBuilder.cause(APP, FRESH))));
+        Map<String, KeyCommand> changes = new LinkedHashMap<>();
+        changes.put("rotate version 1", addVersion(by, 1, Staging.IF_NEEDED, 3));
+        changes.put("rotate version 2", addVersion(by, 2, Staging.IF_NEEDED, 3));
+        changes.put("stage after version 1", addVersion(by, 1, Staging.ALWAYS, 3));
+        changes.put(
+                "rotate version 1 to the objects of version 2",
+                addVersion(requester(Optional.empty()), 1, Staging.NEVER, 2));
+        changes.put(
+                "complete the newest version",
+                new KeyCommand.Apply(by, state.objects().lastKey(), new KeyChange.CompleteRotation(0, false)));
+        changes.put(
+                "schedule rotation of the newest version",
+                new KeyCommand.Apply(by, state.objects().lastKey(), new KeyChange.SetSchedule(1_000, 0, false, 0)));
+        changes.put("remove schedule", new KeyCommand.Apply(by, PUBLIC_OBJECT, new KeyChange.RemoveSchedule()));
+        Map<String, TokenCommand> commands = new LinkedHashMap<>();
+        changes.forEach(
+                (name, change) -> commands.put("ChangeKey(" + name + ")", new TokenCommand.ChangeKey(change, CLOCK)));
+        return commands;
+    }
+
+    private static KeyCommand addVersion(Requester by, int ifVersion, Staging staging, long uid) {
+        VersionTerms terms = new VersionTerms(ifVersion, 1_000, staging);
+        return new KeyCommand.AddVersion(
+                by, PUBLIC_OBJECT, Optional.of(terms), Optional.empty(), List.of(secretKey(uid)));
+    }
+
+    private static NewObject secretKey(long uid) {
+        return PlainObjects.of(
+                uid,
+                Attributes.builder()
+                        .put(ObjectClass.SECRET_KEY)
+                        .put(KeyType.AES)
+                        .put(AttributeType.VALUE_LEN, 32)
+                        .put(AttributeType.LABEL, Octets.ofHex("6b6579"))
+                        .build());
     }
 
     @Test
@@ -294,6 +385,7 @@ final class TokenMachineTableTest {
         return switch (result) {
             case Result.Nothing() -> "ok";
             case Result.Session(SessionHandle handle) -> "session " + handle.counter();
+            case Result.Objects(List<ObjectHandle> handles) when handles.isEmpty() -> "no objects";
             case Result.Objects(List<ObjectHandle> handles) ->
                 "objects "
                         + handles.stream()
