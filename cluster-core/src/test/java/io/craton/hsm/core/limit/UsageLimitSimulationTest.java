@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs the real counter and the real nodes' side against each other, with lost, repeated and reordered messages,
  * crashed nodes and new days. A leader change is a lost request or reply, because every decision is committed.
+ * Unlike the cluster simulation, it covers daily limits, and shows that a limit can be used up exactly.
  */
 class UsageLimitSimulationTest {
     private static final ObjectHandle KEY = ObjectHandle.ofToken(1);

@@ -92,6 +92,8 @@ final class ClusterSimulationTest {
         assertThat(total.suspensions).isGreaterThan(5 * seeds);
         assertThat(total.rotations).isGreaterThan(2 * seeds);
         assertThat(total.lateRotations).isGreaterThan(seeds);
+        assertThat(total.limitedUses).isGreaterThan(20 * seeds);
+        assertThat(total.limitsReached).isPositive();
     }
 
     @Test

@@ -72,9 +72,11 @@ enum Deviation {
     LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 3),
 
     /** A suspension is acknowledged at once if the key is already suspended, although that may not be settled. */
-    SUSPENDED_KEY_ANSWERED_AT_ONCE(Workload.LIFECYCLE, 1),
+    SUSPENDED_KEY_ANSWERED_AT_ONCE(Workload.LIFECYCLE, 42),
     /** A rotation replaces whichever version is current, and not the one that the request names. */
-    ANY_CURRENT_VERSION_ROTATED(Workload.LIFECYCLE, 1),
+    ANY_CURRENT_VERSION_ROTATED(Workload.LIFECYCLE, 2),
+    /** A node goes on using a block of uses that it got before the limit was lowered. */
+    BLOCK_OUTLIVES_ITS_LIMIT(Workload.LIFECYCLE, 2),
 
     /** A node parks a session that still has objects. */
     PARKED_WITH_OBJECTS(Workload.REQUESTS, 1),

@@ -29,6 +29,7 @@ final class Edge {
     private final Map<Long, Operation> fetches = new HashMap<>();
     private final Map<Use, KeyEntry> cache = new HashMap<>();
     private final Encryptions encryptions;
+    private final Allowances allowances;
     private final SearchHolder searches;
     private HeldLease lease;
     private long grant;
@@ -41,6 +42,7 @@ final class Edge {
         this.world = world;
         this.node = node;
         this.encryptions = new Encryptions(world, node);
+        this.allowances = new Allowances(world, node);
         this.searches = new SearchHolder(world, node);
         this.lease = HeldLease.none(node.clock().nanos());
     }
@@ -89,6 +91,7 @@ final class Edge {
             case Message.Settled(long stamp) -> settledStamp = Math.max(settledStamp, stamp);
             case Message.Reserved it -> encryptions.reserved(it);
             case Message.ReservedForAnyKey it -> encryptions.reserved(it);
+            case Message.UsesReserved it -> allowances.reserved(it);
             case Message.Encrypt it -> encryptions.encrypt(it);
             case Message.ForSearchHolder it -> searches.receive(it);
             case Message.Sign it -> begin(new Operation(new Use(it.application(), it.key()), MAX_ATTEMPTS));
@@ -139,6 +142,12 @@ final class Edge {
         KeyEntry entry = usable(operation.use());
         if (entry != null) {
             if (!entry.signsAt(world.clusterMillis())) {
+                return;
+            }
+            if (entry.isLimited() && !allowances.take(entry)) {
+                if (operation.attempts() > 0) {
+                    node.after(20 * World.MILLI, _ -> begin(operation.again()));
+                }
                 return;
             }
             long duration = world.chance(20) ? 3 * World.SECOND : 5 * World.MILLI;

@@ -3,6 +3,7 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.StoredObject;
 
@@ -12,13 +13,20 @@ import io.craton.hsm.core.token.StoredObject;
  * @param keyEpoch how often the key had been changed when it was read; known to the checks only
  * @param loginEpoch how often the application's login had ended; known to the checks only
  */
-record KeyEntry(StoredObject key, ApplicationId application, KeyValidity validity, long keyEpoch, long loginEpoch) {
+record KeyEntry(
+        StoredObject key,
+        ApplicationId application,
+        KeyValidity validity,
+        boolean isLimited,
+        long keyEpoch,
+        long loginEpoch) {
     static KeyEntry of(TokenHistory token, StoredObject key, ApplicationId application) {
         KeyLifecycles keys = token.state().lifecycles();
         return new KeyEntry(
                 key,
                 application,
                 keys.states().of(key.handle()).validity(),
+                keys.limits().key(key.handle()).limits().restrict(LimitedOperation.SIGN),
                 token.epoch(key.handle()),
                 token.epoch(application));
     }

@@ -12,6 +12,8 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -37,7 +39,10 @@ final class KeyOperators {
 
     static final String ROTATED_NAME = "rotated";
 
-    private static final ObjectHandle LASTING = ObjectHandle.ofToken(2);
+    /** It never gets a limit, which would stop a disconnected node before its lease ends. */
+    private static final ObjectHandle SUSPENDED = ObjectHandle.ofToken(2);
+
+    private static final ObjectHandle LIMITED = ObjectHandle.ofToken(3);
     private static final KeyUser OPERATOR = new KeyUser("anne", true);
 
     private final World world;
@@ -49,7 +54,9 @@ final class KeyOperators {
     /** The token with the keys that every run begins with. */
     static TokenState withKeys(TokenState token, Cause cause) {
         List<StoredObject> keys = List.of(
-                secretKey(-1, ROTATED_NAME).withHandle(ROTATED), secretKey(-2, "lasting").withHandle(LASTING));
+                secretKey(-1, ROTATED_NAME).withHandle(ROTATED),
+                secretKey(-2, "suspended").withHandle(SUSPENDED),
+                secretKey(-3, "limited").withHandle(LIMITED));
         return TokenMachine.evolve(token, new TokenEvent.ObjectsCreated(cause, keys, new UserAndTime(OPERATOR, 0)));
     }
 
@@ -82,9 +89,12 @@ final class KeyOperators {
 
     private ObjectHandle anyKey() {
         List<VersionRecord> versions = versions(known());
-        return world.chance(500)
-                ? LASTING
-                : versions.get(Math.max(0, versions.size() - 1 - world.pick(2))).key();
+        return switch (world.pick(3)) {
+            case 0 -> SUSPENDED;
+            case 1 -> LIMITED;
+            default ->
+                versions.get(Math.max(0, versions.size() - 1 - world.pick(2))).key();
+        };
     }
 
     /** The versions of the rotated key, oldest first. */
@@ -112,6 +122,9 @@ final class KeyOperators {
             long since = state.last().orElseThrow().atMillis();
             return new ClientOperation.ChangeKey(session, key, new KeyChange.SetState(KeyState.ACTIVE, "", since));
         }
+        if (key.equals(LIMITED) || (!key.equals(SUSPENDED) && world.chance(500))) {
+            return new ClientOperation.ChangeKey(session, key, limit(key));
+        }
         return new ClientOperation.ChangeKey(session, key, new KeyChange.SetState(KeyState.SUSPENDED, "", 0));
     }
 
@@ -131,5 +144,17 @@ final class KeyOperators {
                 new ClientOperation.Rotate(session, ROTATED, terms, secretKey(world.nextUnique(), "next"));
         world.invariants().lifecycle().requested(rotation);
         return rotation;
+    }
+
+    /** A limit that is already used up, one that will be soon, or one that allows large blocks. */
+    private KeyChange limit(ObjectHandle key) {
+        long used = known().lifecycles()
+                .limits()
+                .key(key)
+                .counter(LimitedOperation.SIGN)
+                .total();
+        long total = Math.max(0, used + (world.chance(300) ? 500 : world.between(-5, 20)));
+        return new KeyChange.SetLimits(new LimitChange.SetLimits(
+                LimitedOperation.SIGN, Optional.of(total), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 }

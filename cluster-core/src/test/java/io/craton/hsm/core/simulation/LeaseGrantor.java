@@ -123,8 +123,9 @@ final class LeaseGrantor {
         TokenHistory at = before;
         for (TokenEvent event : events) {
             TokenHistory next = at.after(event);
-            Set<Object> revoked =
-                    event instanceof TokenEvent.KeyEvent it ? new HashSet<>(it.revoked()) : at.taken(event, next.state());
+            Set<Object> revoked = event instanceof TokenEvent.KeyEvent it
+                    ? new HashSet<>(it.revoked())
+                    : at.taken(event, next.state());
             for (Object taken : revoked) {
                 switch (taken) {
                     case ObjectHandle key -> keys.add(key);

@@ -3,8 +3,12 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.limit.BlockRequest;
+import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.limit.UseBlock;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.LimitDecisions;
 import io.craton.hsm.core.token.PlainObjects;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
@@ -85,5 +89,24 @@ final class LifecycleHandler {
             world.invariants().lifecycle().answered(cause.request(), operation, result, decided);
             copy.answer(cause, new Reply.Done(result));
         });
+    }
+
+    void reserve(Message.ReserveUses it) {
+        TokenState state = copy.chronicle().state();
+        if (new LimitDecisions(0).reserve(state, it.request(), 0)
+                instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)) {
+            copy.persist(events, () -> reserved(it));
+        }
+    }
+
+    private void reserved(Message.ReserveUses it) {
+        BlockRequest request = it.request();
+        LimitedKey key = copy.chronicle().state().lifecycles().limits().key(request.key());
+        long size = key.counter(request.operation())
+                .blockOf(request.holder())
+                .filter(block -> block.sequence() == request.sequence())
+                .map(UseBlock::size)
+                .orElse(0L);
+        node.send(it.node(), new Message.UsesReserved(request, size));
     }
 }

@@ -3,8 +3,11 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.token.PlainObjects;
 import io.craton.hsm.core.token.Result;
@@ -16,8 +19,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The invariants of the lifecycle workload. It sees every committed event, every answer and every signature. */
 final class LifecycleInvariants {
@@ -39,6 +44,14 @@ final class LifecycleInvariants {
 
     /** The uids of the acknowledged versions. */
     private final Map<ObjectHandle, Octets> versions = new HashMap<>();
+
+    /** By key and epoch, the committed limits, beginning with the latest that was acknowledged. */
+    private final Map<ObjectHandle, NavigableMap<Long, Long>> limits = new HashMap<>();
+
+    /** The keys with an acknowledged limit. */
+    private final Set<ObjectHandle> limited = new HashSet<>();
+
+    private final Map<ObjectHandle, Long> uses = new HashMap<>();
 
     private TokenState committed = TokenState.blank(World.TOKEN);
     private TokenState answered = TokenState.blank(World.TOKEN);
@@ -64,6 +77,11 @@ final class LifecycleInvariants {
             case TokenEvent.KeyRequestDone it -> concluded.put(it.cause().request(), after);
             case TokenEvent.KeyStatesChanged it
             when it.change().to() == KeyState.ACTIVE -> it.keys().forEach(key -> activated.put(key, after.epoch(key)));
+            case TokenEvent.LimitsChanged(LimitEvent.KeyUpdated it) ->
+                it.key()
+                        .limits()
+                        .on(LimitedOperation.SIGN)
+                        .forEach(limit -> limitsOf(it.handle()).put(after.epoch(it.handle()), limit.max()));
             case TokenEvent.KeyEvent _ -> {}
         }
         requireAcknowledgedVersions();
@@ -93,7 +111,8 @@ final class LifecycleInvariants {
     private void requireAcknowledgedVersions() {
         Map<ObjectHandle, Octets> present = new HashMap<>();
         KeyOperators.versions(committed)
-                .forEach(version -> committed.object(version.key()).ifPresent(it -> present.put(it.handle(), it.uid())));
+                .forEach(
+                        version -> committed.object(version.key()).ifPresent(it -> present.put(it.handle(), it.uid())));
         Invariants.require(present.entrySet().containsAll(versions.entrySet()), "an acknowledged version is lost");
     }
 
@@ -129,6 +148,13 @@ final class LifecycleInvariants {
             suspended.merge(key, epoch, Math::max);
             tally.suspensions++;
         }
+        if (operation instanceof ClientOperation.ChangeKey it && it.change() instanceof KeyChange.SetLimits) {
+            limited.add(key);
+            Long acknowledged = limitsOf(key).floorKey(epoch);
+            if (acknowledged != null) {
+                limitsOf(key).headMap(acknowledged).clear();
+            }
+        }
     }
 
     /** A node returns a signature. */
@@ -138,5 +164,21 @@ final class LifecycleInvariants {
         Invariants.require(
                 suspension < activated.getOrDefault(key, 0L) && suspension <= entry.keyEpoch(),
                 "a key was used after its suspension was acknowledged");
+        if (entry.isLimited() || limited.contains(key)) {
+            countUse(key);
+        }
+    }
+
+    /** Until a change of the limit is acknowledged, the former limit and the new one may both apply. */
+    private void countUse(ObjectHandle key) {
+        long used = uses.merge(key, 1L, Long::sum);
+        long allowed = limitsOf(key).values().stream().max(Long::compare).orElse(0L);
+        Invariants.require(used <= allowed, "a key was used more often than its limit allows");
+        tally.limitedUses++;
+        tally.limitsReached += used == allowed ? 1 : 0;
+    }
+
+    private NavigableMap<Long, Long> limitsOf(ObjectHandle key) {
+        return limits.computeIfAbsent(key, _ -> new TreeMap<>());
     }
 }

@@ -9,6 +9,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.session.CommittedVersion;
 import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -65,6 +66,10 @@ sealed interface Message {
     record Reserved(long ask, long first, long count) implements ForEdge {}
 
     record ReservedForAnyKey(long ask, long count, List<Octets> exhausted) implements ForEdge {}
+
+    record ReserveUses(int node, BlockRequest request) implements ForToken {}
+
+    record UsesReserved(BlockRequest request, long size) implements ForEdge {}
 
     record Confirm(int node, long stamp, long settledStamp) implements ForToken {}
 

@@ -23,6 +23,8 @@ final class Tally {
     long suspensions;
     long rotations;
     long lateRotations;
+    long limitedUses;
+    long limitsReached;
 
     void add(Tally other) {
         steps += other.steps;
@@ -46,6 +48,8 @@ final class Tally {
         suspensions += other.suspensions;
         rotations += other.rotations;
         lateRotations += other.lateRotations;
+        limitedUses += other.limitedUses;
+        limitsReached += other.limitsReached;
     }
 
     @Override
@@ -56,6 +60,8 @@ final class Tally {
                 + pauses + ", crashes " + crashes + ", sessions taken over " + takeOvers + ", searches " + searches
                 + ", receipts " + receipts + ", restored from receipts " + restored
                 + ", parked sessions resumed " + resumed + ", expired " + expired
-                + ", applications gone from a node " + departures + ", acknowledged suspensions " + suspensions + ", rotations " + rotations + ", rotations that came second " + lateRotations;
+                + ", applications gone from a node " + departures + ", acknowledged suspensions " + suspensions
+                + ", rotations " + rotations + ", rotations that came second " + lateRotations
+                + ", uses of limited keys " + limitedUses + ", uses that reached a limit " + limitsReached;
     }
 }

@@ -99,6 +99,7 @@ final class TokenCopy {
             case Message.Confirm it -> leases.confirmed(it);
             case Message.ForSearchGrantor it -> searches.receive(it);
             case Message.Reserve it -> inTurn(() -> reserve(it));
+            case Message.ReserveUses it -> inTurn(() -> lifecycle.reserve(it));
             case Message.Relayed it -> {
                 relayed.put(it.request().cause().request(), it);
                 request(it.request());

@@ -55,7 +55,8 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
     /** What a lease holder relies on. */
     private static List<Object> leased(TokenState token, ObjectHandle key) {
         KeyLifecycles keys = token.lifecycles();
-        return List.of(token.object(key), keys.states().of(key), keys.limits().key(key).limits());
+        return List.of(
+                token.object(key), keys.states().of(key), keys.limits().key(key).limits());
     }
 
     private static Optional<ObjectHandle> keyOf(TokenEvent event) {

@@ -78,7 +78,7 @@ final class World {
         RECEIPTS(List.of(TOKEN, IDLE_TOKEN)),
         /** Like {@link #KEYS}, and they also search at every node. */
         SEARCHES(List.of(TOKEN)),
-        /** Operators suspend and rotate keys, and an application uses them at every node. */
+        /** Operators suspend, rotate and limit keys, and an application uses them at every node. */
         LIFECYCLE(List.of(TOKEN)),
         /** They open a session for each request, and move. */
         REQUESTS(List.of(TOKEN)),
