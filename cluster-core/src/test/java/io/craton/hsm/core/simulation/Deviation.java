@@ -10,29 +10,29 @@ enum Deviation {
     /** The leader confirms that its node leads, but not in which term. */
     CONFIRMATION_OF_ANOTHER_TERM(568),
     /** A grant counts as confirmation of its stamp, although it may never arrive. */
-    GRANT_COUNTS_AS_CONFIRMATION(87),
+    GRANT_COUNTS_AS_CONFIRMATION(112),
     /** A new leader ignores the leases of its predecessor. */
     NO_QUIET_PERIOD(4),
     /** A signature is returned without rechecking the lease and the entry. */
     NO_CHECK_AFTER_THE_OPERATION(1),
     /** The holder counts its lease from the answer. */
-    LEASE_COUNTED_FROM_THE_REPLY(1),
+    LEASE_COUNTED_FROM_THE_REPLY(24),
     /** The grant carries the stamp that was current when the request came, not when it is granted. */
-    GRANT_OF_AN_OLD_STAMP(180),
+    GRANT_OF_AN_OLD_STAMP(236),
     /** A late entry is cached regardless of what happened since it was read. */
-    ENTRY_CACHED_UNSEEN(1),
+    ENTRY_CACHED_UNSEEN(5),
     /** A revoking change is acknowledged as soon as it is committed. */
     ANSWER_WITHOUT_SETTLING(4),
     /** A retry is answered at once from the recorded results. */
-    REPEAT_ANSWERED_AT_ONCE(15),
+    REPEAT_ANSWERED_AT_ONCE(16),
     /** A holder that has returned its lease accepts a grant that it requested earlier. */
     GRANT_TAKEN_AFTER_GIVING_BACK(2442),
     /** Returning a lease also cancels later grants. */
-    GIVEN_BACK_WHATEVER_WAS_GRANTED(48),
+    GIVEN_BACK_WHATEVER_WAS_GRANTED(92),
     /** A leader reveals a revocation before it is settled. */
     LOSS_SHOWN_BEFORE_SETTLED(34),
     /** A new leader treats all earlier revocations as settled. */
-    EARLIER_LOSS_TAKEN_FOR_SETTLED(24),
+    EARLIER_LOSS_TAKEN_FOR_SETTLED(31),
     /** Nodes are told that a revocation is settled as soon as it is committed. */
     SETTLED_TOLD_TOO_SOON(2),
     /** Clocks differ by more than the margin. */
@@ -69,7 +69,7 @@ enum Deviation {
     /** As with key leases, a creation notifies no node. */
     CREATION_INVALIDATES_NOTHING(Workload.SEARCHES, 1),
     /** As with key leases, a login waits for no node. */
-    LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 3),
+    LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 4),
 
     /** A suspension is acknowledged at once if the key is already suspended, although that may not be settled. */
     SUSPENDED_KEY_ANSWERED_AT_ONCE(Workload.LIFECYCLE, 42),
