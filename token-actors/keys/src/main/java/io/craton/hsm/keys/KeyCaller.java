@@ -5,8 +5,8 @@ import io.craton.hsm.core.hsm.KeyScope;
 import java.util.function.Function;
 
 /**
- * A principal's way into one token. Each adapter has its own: the admin API uses the operator's token session.
- * Implementations are thread-safe.
+ * A principal's way into one token. The admin API uses the operator's token session, and adapters for applications use
+ * {@link ResidentSessions}. Implementations are thread-safe.
  */
 public interface KeyCaller {
     /** The token, and the session if there is one. Without a session, only states and limits can be changed. */

@@ -34,9 +34,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Manages the keys and secrets of one token for one principal. Every protocol other than PKCS#11 is an adapter over this
- * class. It is a client of {@link HsmService#ask}, so grants, rates, counters and the audit log apply to it as to any
- * application.
+ * Manages and uses the keys and secrets of one token for one principal. Every protocol other than PKCS#11 is an adapter
+ * over this class. It is a client of {@link HsmService#ask}, so grants, rates, counters and the audit log apply to it as
+ * to any application.
  *
  * <p>A caller finds a {@link Key} by its name and passes it to a change, which applies to the version that was
  * selected. Changes are safe to repeat after an unknown outcome: a key is created only if its name is free, and a version
@@ -311,6 +311,10 @@ public final class KeyService {
     public void destroyObjects(List<TokenObject> objects) {
         objects.reversed()
                 .forEach(it -> token.inSession(session -> new HsmRequest.DestroyObject(session, it.handle())));
+    }
+
+    public KeyOperations operations() {
+        return new KeyOperations(this, MechanismChoice.DEFAULT);
     }
 
     public KeyStateChanges states() {

@@ -20,6 +20,7 @@ import io.craton.hsm.core.secret.SecretStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,15 @@ public final class TokenAccess {
     /** Sends a request that needs a session. */
     public <R> R inSession(Function<SessionHandle, HsmRequest<R>> request) {
         return ask(request.apply(session()));
+    }
+
+    /** The same for a caller that explains a refusal itself, from the marks of the call. */
+    <R> R inSession(Function<SessionHandle, HsmRequest<R>> request, BiFunction<Fault, Call, Refusal> explanation) {
+        SessionHandle session = session();
+        return caller.call(call -> switch (hsm.ask(call, request.apply(session))) {
+            case Outcome.Done<R>(R value) -> value;
+            case Outcome.Refused<R>(Fault fault) -> throw explanation.apply(fault, call);
+        });
     }
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */

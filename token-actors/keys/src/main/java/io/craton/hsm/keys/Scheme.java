@@ -1,0 +1,172 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
+import io.craton.hsm.core.mechanism.NamedCurve;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.x509.Der;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The mechanism of one of the {@link KeyOperations}, chosen from the catalogue for the type and size of a key.
+ *
+ * @param hash also if it is a parameter of the mechanism, or if the caller has applied it
+ */
+record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
+    /** What a scheme is for, with its algorithms in order of preference. */
+    enum Purpose {
+        SIGNATURE(
+                "signatures",
+                Algorithm.RSA_PSS,
+                Algorithm.RSA_PKCS1,
+                Algorithm.ECDSA,
+                Algorithm.EDDSA,
+                Algorithm.ML_DSA,
+                Algorithm.SLH_DSA,
+                Algorithm.HSS,
+                Algorithm.XMSS),
+        DIGEST_SIGNATURE("signatures of digests", Algorithm.RSA_PSS, Algorithm.RSA_PKCS1, Algorithm.ECDSA),
+        MAC("MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
+        ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.RSA_OAEP);
+
+        private final String words;
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+        private final List<Algorithm> algorithms;
+
+        Purpose(String words, Algorithm... algorithms) {
+            this.words = words;
+            this.algorithms = List.of(algorithms);
+        }
+
+        String words() {
+            return words;
+        }
+    }
+
+    /** SP 800-38D, section 8.2.2. The token ends a key's encryptions before random IVs are likely to repeat. */
+    private static final int GCM_IV_BYTES = 12;
+
+    private static final int GCM_TAG_BITS = 128;
+
+    private static final Set<Algorithm> NEED_A_HASH =
+            Set.of(Algorithm.RSA_PSS, Algorithm.RSA_PKCS1, Algorithm.RSA_OAEP, Algorithm.ECDSA, Algorithm.HMAC);
+
+    /** Without truncated MACs, and without the post-quantum signatures of digests. */
+    private static final Map<Algorithm, List<Mechanism>> VARIANTS = Stream.of(Mechanism.values())
+            .filter(it -> it.parameters() != Kind.MAC_LENGTH && it.parameters() != Kind.DIGEST_CONTEXT)
+            .collect(Collectors.groupingBy(Mechanism::algorithm));
+
+    /** The preferred scheme that fits the choice, the key's type and its CKA_ALLOWED_MECHANISMS, if there is one. */
+    static Optional<Scheme> of(Purpose purpose, Attributes key, MechanismChoice choice) {
+        List<Mechanism> allowed = key.mechanisms(AttributeType.ALLOWED_MECHANISMS);
+        return key.keyType()
+                .flatMap(type -> purpose.algorithms.stream()
+                        .filter(algorithm -> choice.algorithm() == null || choice.algorithm() == algorithm)
+                        .flatMap(algorithm -> hashes(algorithm, key, choice)
+                                .flatMap(hash -> variants(purpose, algorithm, hash, type)))
+                        .filter(scheme -> allowed.isEmpty() || allowed.contains(scheme.mechanism))
+                        .findFirst());
+    }
+
+    /** The other hashes follow the usual one, for keys that cannot use it. */
+    private static Stream<Optional<Hash>> hashes(Algorithm algorithm, Attributes key, MechanismChoice choice) {
+        if (choice.hash() != null || !NEED_A_HASH.contains(algorithm)) {
+            return Stream.of(Optional.ofNullable(choice.hash()));
+        }
+        int curveBits = key.bytes(AttributeType.EC_PARAMS)
+                .flatMap(NamedCurve::of)
+                .map(NamedCurve::bits)
+                .orElse(0);
+        Hash usual = curveBits <= 256 ? Hash.SHA_256 : curveBits <= 384 ? Hash.SHA_384 : Hash.SHA_512;
+        return Stream.concat(Stream.of(usual, Hash.SHA_512, Hash.SHA_384, Hash.SHA_256), Stream.of(Hash.values()))
+                .map(Optional::of);
+    }
+
+    private static Stream<Scheme> variants(Purpose purpose, Algorithm algorithm, Optional<Hash> hash, KeyType type) {
+        boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE && algorithm != Algorithm.RSA_OAEP;
+        List<Mechanism> variants = VARIANTS.getOrDefault(algorithm, List.of());
+        // A digest can be signed only with a hash that a message can be signed with.
+        if (purpose == Purpose.DIGEST_SIGNATURE
+                && variants.stream().noneMatch(it -> it.hash().equals(hash))) {
+            return Stream.empty();
+        }
+        return variants.stream()
+                .filter(it -> it.accepts(type) && it.hash().equals(hashesItself ? hash : Optional.empty()))
+                .map(mechanism -> new Scheme(purpose, mechanism, hash));
+    }
+
+    /** The length of the random prefix of a ciphertext. */
+    int ivBytes() {
+        return mechanism == Mechanism.AES_GCM ? GCM_IV_BYTES : 0;
+    }
+
+    /** The parameters of an encryption. RSA takes the associated data as its label (RFC 8017, section 7.1). */
+    MechanismParameters parameters(Octets iv, Octets associatedData) {
+        return mechanism == Mechanism.AES_GCM
+                ? new MechanismParameters.Gcm(iv, associatedData, GCM_TAG_BITS)
+                : new MechanismParameters.Oaep(hash.orElseThrow(), hash.orElseThrow(), associatedData);
+    }
+
+    /** The parameters of a signature or MAC. */
+    MechanismParameters parameters() {
+        return hash.filter(_ -> mechanism.algorithm() == Algorithm.RSA_PSS)
+                .<MechanismParameters>map(it -> new MechanismParameters.Pss(it, it, it.bytes()))
+                .orElse(MechanismParameters.None.NONE);
+    }
+
+    /**
+     * What the mechanism signs for a message or digest.
+     *
+     * @throws Refusal if a digest does not have the length of the hash
+     */
+    Input toBeSigned(byte[] data) {
+        if (purpose != Purpose.DIGEST_SIGNATURE) {
+            return Input.of(data);
+        }
+        Hash applied = hash.orElseThrow();
+        if (data.length != applied.bytes()) {
+            throw Refusal.of(
+                    Fault.DATA_LEN_RANGE,
+                    "A " + applied.standardName() + " digest has " + applied.bytes() + " bytes, but this one has "
+                            + data.length + ". Name the hash that made it.");
+        }
+        return Input.of(mechanism.algorithm() == Algorithm.RSA_PKCS1 ? digestInfo(applied, data) : data);
+    }
+
+    /** RFC 8017, section 9.2. */
+    private static byte[] digestInfo(Hash hash, byte[] digest) {
+        String nist = "2.16.840.1.101.3.4.2.";
+        String identifier = switch (hash) {
+            case SHA_1 -> "1.3.14.3.2.26";
+            case SHA_256 -> nist + 1;
+            case SHA_384 -> nist + 2;
+            case SHA_512 -> nist + 3;
+            case SHA_224 -> nist + 4;
+            case SHA3_224 -> nist + 7;
+            case SHA3_256 -> nist + 8;
+            case SHA3_384 -> nist + 9;
+            case SHA3_512 -> nist + 10;
+            case SHA_512_224, SHA_512_256, SHAKE_128, SHAKE_256 ->
+                throw new IllegalArgumentException("no RSA signature uses " + hash);
+        };
+        return Der.element(
+                Der.SEQUENCE,
+                Der.element(Der.SEQUENCE, Der.identifier(identifier), Der.element(Der.NULL)),
+                Der.element(Der.OCTET_STRING, digest));
+    }
+}
