@@ -1,4 +1,5 @@
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.core.key.KeyProperty
 @import io.craton.hsm.ops.api.key.KeyDetails
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.api.key.KeyLimitView
@@ -44,6 +45,11 @@
     @template.ui.fact(name = "Deactivation", content = @`@template.ui.time(frame = frame, at = recorded.deactivatesAt()): ${recorded.deactivationReason()}`)
   @endif
   @template.ui.fact(name = "Validity", value = KeyFormat.validity(key))
+  @if(key.keyType() != null)
+    @for(KeyProperty property : KeyProperty.descriptions())
+      @template.ui.fact(name = property.title(), value = key.text(property).replace(",", ", "))
+    @endfor
+  @endif
   @template.ui.fact(name = "Protection", value = String.join(" ", shown.details().protection()))
   @if(!key.id().isEmpty())
     @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))`)

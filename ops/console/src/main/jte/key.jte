@@ -1,4 +1,5 @@
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.core.key.KeyProperty
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.api.key.KeyLimitView
 @import io.craton.hsm.ops.api.key.VersionList
@@ -28,6 +29,13 @@
       @template.key-deletion(frame = frame, shown = shown)
     `)
     @template.key-export(frame = frame, shown = shown)
+  @endif
+  @if(loggedIn && key.keyType() != null && frame.may(AdminOperation.KEY_CHANGE_PROPERTY))
+    @for(KeyProperty property : KeyProperty.descriptions())
+      @template.ui.dialog(frame = frame, label = "Edit " + property.field(), about = "of " + KeyFormat.label(key), submit = "Save", action = shown.forms() + "/properties", fields = Map.of("property", property.field(), "replace", "true"), cli = "craton-admin key " + property.field() + shown.selection() + " --replace --set TEXT", content = @`
+        @template.ui.field(label = property.title(), name = "set", value = key.text(property), hint = property.hint())
+      `)
+    @endfor
   @endif
   @if(loggedIn && frame.may(AdminOperation.OBJECT_DESTROY))
     @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = shown.forms() + "/destroy", loss = shown.details().loss(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + shown.selection(), fields = Map.of("with", KeyFormat.otherObjects(shown.details())))

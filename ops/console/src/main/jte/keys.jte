@@ -1,3 +1,5 @@
+@import io.craton.hsm.core.Printable
+@import io.craton.hsm.core.key.KeyProperty
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.api.key.KeyList
 @import io.craton.hsm.ops.console.key.KeyChoices
@@ -29,6 +31,9 @@
   @template.ui.select(label = "Usage", name = "usage", value = list.value("usage"), options = List.of("", "All", "sign", "Sign", "verify", "Verify", "encrypt", "Encrypt", "decrypt", "Decrypt", "wrap", "Wrap", "unwrap", "Unwrap", "derive", "Derive"))
   @template.ui.select(label = "State", name = "state", value = list.value("state"), options = KeyChoices.states())
   @template.ui.select(label = "Unused for", name = "unusedDays", value = list.value("unusedDays"), options = List.of("", "Any time", "7", "7 days", "30", "30 days", "90", "90 days", "365", "A year"))
+  @for(KeyProperty property : KeyProperty.descriptions())
+    @template.ui.field(label = property.title(), name = property.field(), type = "search", value = list.value(property.field()))
+  @endfor
   <input type="hidden" name="sort" value="${list.value("sort")}">
   @template.ui.menu(about = "of the list", label = "Columns", content = @`
     <fieldset>
@@ -58,7 +63,7 @@
     @for(KeyEntry key : list.rows())
       !{boolean isUnique = !byHandle && list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
       <tr>
-        <th scope="row"><a href="${list.path()}/${KeyFormat.address(key, isUnique)}">${KeyFormat.label(key)}</a><span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span></th>
+        <th scope="row"><a href="${list.path()}/${KeyFormat.address(key, isUnique)}">${KeyFormat.label(key)}</a><span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
         @for(KeyColumn column : columns)
           <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || KeyFormat.tone(KeyFormat.shownState(key)).equals("good")) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
         @endfor

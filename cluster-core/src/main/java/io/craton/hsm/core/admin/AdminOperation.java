@@ -540,6 +540,13 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Cancel the scheduled deletion of a key",
             Trait.APPROVAL),
+    KEY_CHANGE_PROPERTY(
+            "key.change-property",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/properties",
+            MANAGE_OBJECTS,
+            "Change a property that describes a key",
+            Trait.APPROVAL),
     KEY_LIMIT_SHOW(
             "key-limit.show",
             GET,

@@ -15,8 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller chooses for a new key besides its name and type, whether it is generated or imported. A new property
- * needs one more method here, which puts its attribute. Immutable.
+ * What a caller chooses for a new key besides its name and type, whether it is generated or imported. Immutable.
  */
 public final class KeyProperties {
     /** The default purposes of the key's type, no dates, and no way out of the token. */
@@ -31,7 +30,7 @@ public final class KeyProperties {
         READABLE
     }
 
-    /** The attributes that are the same in the private, secret and public key. */
+    /** The attributes of the private, secret and public key. Descriptions are left out of the public key. */
     private final Attributes common;
 
     private final Set<KeyPurpose> purposes;
@@ -58,22 +57,21 @@ public final class KeyProperties {
     }
 
     /**
-     * Limits the key to a period of days in UTC, which includes both days.
+     * Sets a property from its text. Dates are days in UTC, and the period includes both.
      *
-     * @throws Refusal if the period ends before it starts, or a year does not have four digits
+     * @param text null to leave the property as it is
+     * @throws Refusal if the text is malformed, or the period would end before it starts
      */
-    public KeyProperties withDates(@Nullable LocalDate first, @Nullable LocalDate last) {
-        if (first != null && last != null && last.isBefore(first)) {
+    public KeyProperties with(KeyProperty property, @Nullable String text) {
+        KeyProperties changed = text == null ? this : with(property.attribute(), property.encode(text));
+        LocalDate first =
+                KeyDates.date(changed.common, AttributeType.START_DATE).orElse(LocalDate.MIN);
+        if (KeyDates.date(changed.common, AttributeType.END_DATE)
+                .orElse(LocalDate.MAX)
+                .isBefore(first)) {
             throw Refusal.malformed("The last day of a key must not be before its first day.");
         }
-        return withDate(AttributeType.START_DATE, first).withDate(AttributeType.END_DATE, last);
-    }
-
-    private KeyProperties withDate(AttributeType type, @Nullable LocalDate date) {
-        if (date != null && (date.getYear() < 1_900 || date.getYear() > 9_999)) {
-            throw Refusal.malformed("The dates of a key must be in the years 1900 to 9999.");
-        }
-        return date == null ? this : with(type, KeyDates.encode(date));
+        return changed;
     }
 
     private KeyProperties with(AttributeType type, Octets value) {
@@ -110,6 +108,8 @@ public final class KeyProperties {
             key.put(AttributeType.PRIVATE, true)
                     .put(AttributeType.SENSITIVE, exposure != Exposure.READABLE)
                     .put(AttributeType.EXTRACTABLE, exposure != Exposure.NONE);
+        } else {
+            KeyProperty.descriptions().forEach(it -> key.remove(it.attribute()));
         }
         return key.build();
     }

@@ -13,7 +13,6 @@ import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -47,7 +46,8 @@ class KeySpecTest {
             for (KeyPurpose purpose : spec.family().purposes()) {
                 KeyProperties properties = KeyProperties.DEFAULT
                         .withPurposes(Set.of(purpose))
-                        .withDates(LocalDate.of(2030, 1, 1), LocalDate.of(2030, 1, 1));
+                        .with(KeyProperty.VALID_FROM, "2030-01-01")
+                        .with(KeyProperty.VALID_UNTIL, "2030-01-01");
                 Successor templates = spec.type().isSecret()
                         ? new Successor(
                                 spec.mechanism(),
@@ -86,7 +86,8 @@ class KeySpecTest {
 
         assertThatThrownBy(() -> KeySpec.named("ec").template("k", wraps, ObjectClass.PRIVATE_KEY))
                 .hasMessageContaining("sign, derive");
-        assertThatThrownBy(() -> wraps.withDates(LocalDate.of(2030, 1, 2), LocalDate.of(2030, 1, 1)))
+        assertThatThrownBy(() ->
+                        wraps.with(KeyProperty.VALID_FROM, "2030-01-02").with(KeyProperty.VALID_UNTIL, "2030-01-01"))
                 .hasMessageContaining("must not be before");
     }
 }

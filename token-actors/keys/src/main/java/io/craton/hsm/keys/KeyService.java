@@ -325,6 +325,10 @@ public final class KeyService {
         return new KeyLimitChanges(token);
     }
 
+    public KeyPropertyChanges properties() {
+        return new KeyPropertyChanges(token);
+    }
+
     public VersionedSecrets secrets() {
         return new VersionedSecrets(token);
     }

@@ -14,6 +14,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +127,10 @@ final class OpenApi {
             ObjectNode array = JSON.objectNode().put("type", "array");
             array.set("items", schema(list.getActualTypeArguments()[0]));
             return array;
+        } else if (type instanceof ParameterizedType map && map.getRawType() == Map.class) {
+            ObjectNode object = JSON.objectNode().put("type", "object");
+            object.set("additionalProperties", schema(map.getActualTypeArguments()[1]));
+            return object;
         } else if (type instanceof Class<?> record && record.isRecord()) {
             return reference(record);
         }

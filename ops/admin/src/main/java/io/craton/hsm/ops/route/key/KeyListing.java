@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.keys.KeyService;
@@ -83,6 +84,8 @@ final class KeyListing {
         oneOf("key type", request.keyType(), Stream.of(KeyType.values()).map(KeyWords::word));
         oneOf("usage", request.usage(), KeyPurpose.usageWords().stream());
         oneOf("state", request.state(), KeyEntry.STATES.stream());
+        // This refuses a malformed filter even if the token has no keys.
+        KeyProperty.descriptions().forEach(it -> passes(it, ""));
         if (request.unusedDays() != null && request.unusedDays() < 1) {
             throw Refusal.malformed("The number of days must be at least 1.");
         }
@@ -112,7 +115,13 @@ final class KeyListing {
                 && (request.state() == null
                         || request.state().equals(key.state())
                         || request.state().equals(key.unusable()))
-                && (request.unusedDays() == null || isUnused(key, request.unusedDays()));
+                && (request.unusedDays() == null || isUnused(key, request.unusedDays()))
+                && KeyProperty.descriptions().stream().allMatch(it -> passes(it, key.text(it)));
+    }
+
+    private boolean passes(KeyProperty property, String text) {
+        String filter = request.filter(property);
+        return filter == null || property.matches(text, filter);
     }
 
     private boolean isUnused(KeyEntry key, int days) {

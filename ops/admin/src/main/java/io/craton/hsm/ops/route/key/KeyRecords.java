@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.usage.KeyHistory;
@@ -50,12 +51,20 @@ final class KeyRecords {
                 facts.validFrom().map(LocalDate::toString).orElse(null),
                 facts.validUntil().map(LocalDate::toString).orElse(null),
                 key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
+                properties(key),
                 version.certificates().size(),
                 created.map(KeyRecords::time).orElse(null),
                 created.map(it -> it.user().name()).orElse(null),
                 used.map(it -> time(it.last())).orElse(null),
                 used.map(it -> it.last().user().name()).orElse(null),
                 used.map(UseCount::uses).orElse(0L));
+    }
+
+    private static Map<String, String> properties(Key key) {
+        Map<String, String> texts = new TreeMap<>();
+        KeyProperty.descriptions().forEach(it -> texts.put(it.field(), it.of(key)));
+        texts.values().removeIf(String::isEmpty);
+        return texts;
     }
 
     private static Optional<String> unusable(KeyService keys, KeyDescription facts, boolean isApprovedMode) {

@@ -5,6 +5,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.ObjectClass;
@@ -16,19 +17,19 @@ import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
+import io.craton.hsm.ops.api.key.PropertyChange;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Generates and destroys keys. */
+/** Generates keys, changes their descriptions, and destroys them. */
 final class KeyResource {
     /** Leaves time to notice a mistake; to destroy a key sooner, destroy it at once. */
     private static final Duration MIN_DELAY = Duration.ofHours(1);
@@ -44,6 +45,7 @@ final class KeyResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 routes.planned(KeyApi.GENERATE, KeyResource::generate),
+                routes.planned(KeyApi.CHANGE_PROPERTY, KeyResource::changeProperty),
                 routes.planned(KeyApi.DESTROY, KeyResource::destroy),
                 routes.planned(KeyApi.SCHEDULE_DELETION, KeyResource::scheduleDeletion),
                 routes.planned(KeyApi.CANCEL_DELETION, KeyResource::cancelDeletion));
@@ -53,9 +55,8 @@ final class KeyResource {
         GenerateRequest request = call.request();
         KeySpec spec = spec(request);
         boolean isExtractable = KeyCall.isSet(request.extractable());
-        KeyProperties properties = properties(request.id(), request.usage())
-                .withExposure(isExtractable ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE)
-                .withDates(date(request.validFrom()), date(request.validUntil()));
+        KeyProperties properties = properties(request)
+                .withExposure(isExtractable ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
         String key = "the " + (spec.type().isStateful() ? "stateful " : "") + spec + " key "
                 + KeyWords.quote(request.label());
         return new Plan<>(
@@ -103,12 +104,34 @@ final class KeyResource {
         }
     }
 
-    private static @Nullable LocalDate date(@Nullable String text) {
-        try {
-            return text == null ? null : LocalDate.parse(text);
-        } catch (DateTimeParseException e) {
-            throw Refusal.malformed("A date must have the form YYYY-MM-DD.");
+    private static KeyProperties properties(GenerateRequest request) {
+        KeyProperties properties = properties(request.id(), request.usage());
+        for (KeyProperty property : KeyProperty.values()) {
+            properties = properties.with(property, request.text(property));
         }
+        return properties;
+    }
+
+    private static Plan<KeyChanged> changeProperty(KeyCall<PropertyChange> call) {
+        PropertyChange request = call.request();
+        KeyProperty property = KeyProperty.changeable(request.property());
+        boolean isReplaced = KeyCall.isSet(request.replace());
+        if (request.set() == null && request.remove() == null && !isReplaced) {
+            throw Refusal.malformed("Say what to set or to remove.");
+        }
+        Key key = call.key();
+        String text = property.changed(
+                isReplaced ? "" : property.of(key),
+                Objects.requireNonNullElse(request.set(), ""),
+                Objects.requireNonNullElse(request.remove(), ""));
+        String result =
+                text.isEmpty() ? "no " + property.field() : "the " + property.field() + " " + KeyWords.quote(text);
+        String name = KeyWords.of(key.current());
+        String token = KeyWords.quote(call.keys().tokenLabel());
+        return new Plan<>(it -> "Give " + name + " in " + it + " " + result, List.of(key.selected(), text), () -> {
+            call.keys().properties().set(key, property, text);
+            return new KeyChanged(KeyWords.capitalized(name) + " in token " + token + " now has " + result + ".");
+        });
     }
 
     private static Plan<KeyChanged> destroy(KeyCall<Deletion.Destroy> call) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import org.jspecify.annotations.Nullable;
@@ -26,4 +27,13 @@ public record GenerateRequest(
         @Nullable String parameters,
         @Nullable Boolean extractable,
         @Nullable String validFrom,
-        @Nullable String validUntil) {}
+        @Nullable String validUntil) {
+
+    /** The text that the request gives for a property. */
+    public @Nullable String text(KeyProperty property) {
+        return switch (property) {
+            case VALID_FROM -> validFrom;
+            case VALID_UNTIL -> validUntil;
+        };
+    }
+}

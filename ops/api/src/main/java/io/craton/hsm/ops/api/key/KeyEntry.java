@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.api.key;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.key.KeyProperty;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param unusable why the key cannot be used whatever its state: {@code no-usage}, {@code not-approved}, {@code
  *     exhausted} if a usage limit is used up, or {@code blocked} after a restore
  * @param deletionAt when the key will be destroyed with all its versions
+ * @param properties the {@link KeyProperty#descriptions} that the key has, by name; the same in all versions
  * @param uses the number of successful operations with any of its objects
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -36,6 +39,7 @@ public record KeyEntry(
         @Nullable String validFrom,
         @Nullable String validUntil,
         @Nullable String deletionAt,
+        Map<String, String> properties,
         int certificates,
         @Nullable String createdAt,
         @Nullable String createdBy,
@@ -58,4 +62,9 @@ public record KeyEntry(
             "not-approved",
             "exhausted",
             "blocked");
+
+    /** The text of a description; empty if the key has none. */
+    public String text(KeyProperty property) {
+        return properties.getOrDefault(property.field(), "");
+    }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.key.KeyProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,4 +22,12 @@ public record KeySearch(
         @Nullable Integer unusedDays,
         @Nullable String sort,
         @Nullable String cursor,
-        @Nullable Integer limit) {}
+        @Nullable Integer limit) {
+
+    /** The filter that the request gives for a property. */
+    public @Nullable String filter(KeyProperty property) {
+        return switch (property) {
+            case VALID_FROM, VALID_UNTIL -> null;
+        };
+    }
+}

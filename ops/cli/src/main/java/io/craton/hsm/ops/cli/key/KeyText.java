@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyList;
@@ -10,6 +11,7 @@ import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -22,19 +24,29 @@ final class KeyText {
     private KeyText() {}
 
     static String list(KeyList list) {
-        TextTable table =
-                new TextTable("HANDLE", "LABEL", "KIND", "ALGORITHM", "USAGE", "STATE", "USES", "LAST USED", "BY");
-        list.keys()
-                .forEach(it -> table.row(cells(
-                        it.key(),
-                        it.label(),
-                        it.kind(),
-                        it.algorithm(),
-                        it.usages(),
-                        state(it),
-                        it.uses(),
-                        it.lastUsedAt(),
-                        it.lastUsedBy())));
+        // A description gets a column only if a key has it.
+        List<KeyProperty> described = KeyProperty.descriptions().stream()
+                .filter(property ->
+                        list.keys().stream().anyMatch(it -> !it.text(property).isEmpty()))
+                .toList();
+        TextTable table = new TextTable(Stream.concat(
+                        Stream.of("HANDLE", "LABEL", "KIND", "ALGORITHM", "USAGE", "STATE", "USES", "LAST USED", "BY"),
+                        described.stream().map(it -> it.title().toUpperCase(Locale.ROOT)))
+                .toArray(String[]::new));
+        for (KeyEntry it : list.keys()) {
+            String[] fixed = cells(
+                    it.key(),
+                    it.label(),
+                    it.kind(),
+                    it.algorithm(),
+                    it.usages(),
+                    state(it),
+                    it.uses(),
+                    it.lastUsedAt(),
+                    it.lastUsedBy());
+            table.row(Stream.concat(Stream.of(fixed), described.stream().map(it::text))
+                    .toArray(String[]::new));
+        }
         return table.toString();
     }
 
@@ -129,6 +141,8 @@ final class KeyText {
                         "Last used",
                         key.lastUsedAt() == null ? "no use recorded" : key.lastUsedAt() + " by " + key.lastUsedBy())
                 .row(cells("Uses", key.uses()));
+        KeyProperty.descriptions()
+                .forEach(it -> table.row(it.title(), key.text(it).isEmpty() ? "none" : key.text(it)));
         List<String> permitted = details.permittedUsers();
         if (permitted != null) {
             table.row("Permitted users", permitted.isEmpty() ? "no application" : String.join(", ", permitted));

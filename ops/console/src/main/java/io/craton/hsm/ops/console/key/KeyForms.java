@@ -56,6 +56,7 @@ public final class KeyForms implements Area {
 
     /** The forms that need nothing but their request. */
     private static final List<Change> CHANGES = List.of(
+            Change.of(KEY + "/properties", KeyApi.CHANGE_PROPERTY, KEY, ""),
             Change.of(KEY + "/schedule-deletion", KeyApi.SCHEDULE_DELETION, KEY, ""),
             Change.of(KEY + "/cancel-deletion", KeyApi.CANCEL_DELETION, KEY, ""),
             Change.of(KEY + "/rotate", KeyApi.ROTATE, VERSIONS, ""),

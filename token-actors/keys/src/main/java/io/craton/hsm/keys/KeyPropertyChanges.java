@@ -1,0 +1,50 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import java.util.stream.Stream;
+
+/** Changes the {@linkplain KeyProperty#descriptions descriptions} of keys. Not thread-safe. */
+public final class KeyPropertyChanges {
+    private final TokenAccess token;
+
+    KeyPropertyChanges(TokenAccess token) {
+        this.token = token;
+    }
+
+    /**
+     * Replaces a description of the whole key, whichever version is selected. It is safe to repeat.
+     *
+     * @param text empty to remove it
+     * @throws Refusal if the text is malformed, the key is not modifiable, or it was rotated meanwhile
+     */
+    public void set(Key key, KeyProperty property, String text) {
+        if (!key.main().isKey()) {
+            throw Refusal.conflict("Only keys have " + property.field() + ". This is a certificate or other data.");
+        }
+        Attributes change = Attributes.builder()
+                .put(property.attribute(), property.encode(text))
+                .build();
+        // A staged version has already inherited the old text. It goes first, so that a half-made change is not shown.
+        holders(key)
+                .forEach(it ->
+                        token.inSession(session -> new HsmRequest.SetAttributes(session, it, Template.of(change))));
+        Key after = token.ask(new KeyRequest.Find(token.scope(), new KeySelector.WithHandle(key.selected())));
+        if (!holders(after).allMatch(holders(key).toList()::contains)) {
+            throw Refusal.conflict("The key has just been rotated. Try again.");
+        }
+    }
+
+    private static Stream<ObjectHandle> holders(Key key) {
+        return Stream.concat(key.inStage(Key.Stage.STAGED).stream(), Stream.of(key.current()))
+                .map(Key.Version::handle)
+                .distinct();
+    }
+}
