@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.KeyTags;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -18,7 +19,18 @@ import java.util.stream.Stream;
  */
 public enum KeyProperty {
     VALID_FROM("validFrom", "Valid from", AttributeType.START_DATE, Kind.DATE, "The first day of use, in UTC."),
-    VALID_UNTIL("validUntil", "Valid until", AttributeType.END_DATE, Kind.DATE, "The last day of use, in UTC.");
+    VALID_UNTIL("validUntil", "Valid until", AttributeType.END_DATE, Kind.DATE, "The last day of use, in UTC."),
+    TAGS("tags", "Tags", AttributeType.VENDOR_TAGS, Kind.DESCRIPTION, "NAME=VALUE, separated by commas. No secrets.") {
+        @Override
+        public String changed(String before, String set, String remove) {
+            return KeyTags.changed(before, set, remove);
+        }
+
+        @Override
+        public boolean matches(String text, String filter) {
+            return KeyTags.matches(text, filter);
+        }
+    };
 
     /** What a property means to the token. */
     public enum Kind {

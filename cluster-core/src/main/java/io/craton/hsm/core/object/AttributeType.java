@@ -127,7 +127,9 @@ public enum AttributeType {
     VENDOR_USAGE_COUNTS(121, Kind.BYTES),
 
     /** Vendor-defined: the number of a version of a rotated key, from 1. Keys that were never rotated do not have it. */
-    VENDOR_KEY_VERSION(140, Kind.NUMBER);
+    VENDOR_KEY_VERSION(140, Kind.NUMBER),
+    /** Vendor-defined: the text of the key's {@link KeyTags}. */
+    VENDOR_TAGS(150, Kind.BYTES);
 
     /**
      * The type of a value. A flag is one byte, a number is an unsigned long, bytes are opaque, and the other kinds are

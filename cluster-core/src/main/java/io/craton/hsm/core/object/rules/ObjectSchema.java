@@ -301,6 +301,7 @@ public final class ObjectSchema {
                         AttributeType.VENDOR_COPY_OF,
                         AttributeType.VENDOR_DEACTIVATION_TIME)
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken())
+                .with(AttributeType.VENDOR_TAGS, optional(FREE))
                 .with(AttributeType.DERIVE, optional(FREE, NO))
                 .with(AttributeType.ALLOWED_MECHANISMS, optional(NEVER))
                 .with(AttributeType.VENDOR_USAGE_LIMITS, optional(AttributeRule.Change.TIGHTER))

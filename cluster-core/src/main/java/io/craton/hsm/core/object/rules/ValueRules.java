@@ -9,6 +9,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeType.Kind;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.Template;
@@ -122,6 +123,9 @@ final class ValueRules {
         }
         if (type == AttributeType.VENDOR_USAGE_LIMITS) {
             return KeyLimits.parse(value).isPresent();
+        }
+        if (type == AttributeType.VENDOR_TAGS) {
+            return KeyTags.isValid(value);
         }
         return value.length() <= ObjectLimits.MAX_VALUE_BYTES;
     }

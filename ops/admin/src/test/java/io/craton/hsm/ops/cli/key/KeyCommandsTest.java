@@ -119,6 +119,20 @@ class KeyCommandsTest {
     }
 
     @Test
+    void setsShowsFiltersAndRemovesTags() {
+        key("generate --type aes --label plain");
+        assertThat(key("list")).doesNotContain("TAGS");
+        key("generate --type ec --label web --tags team=shop,env=test");
+        assertThat(key("tags web --set env=prod --remove team")).contains("\"web\" in token \"demo\"", "env=prod");
+
+        assertThat(key("show web")).containsPattern("Tags +env=prod\\s");
+        assertThat(key("list --tags env")).contains("TAGS", "env=prod").doesNotContain("plain");
+        assertThat(key(ExitCode.USAGE, "tags web")).contains("--set");
+        key("tags web --replace");
+        assertThat(key("show web")).containsPattern("Tags +none");
+    }
+
+    @Test
     void importsExportsAndDestroysOnePart() {
         Path chain = directory.resolve("chain.pem");
         key("import --label web " + directory.resolve("holder.key"));

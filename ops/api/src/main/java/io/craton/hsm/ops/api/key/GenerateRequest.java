@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param extractable whether the key may be wrapped and transferred; default false
  * @param validFrom the first day of use in UTC, as YYYY-MM-DD
  * @param validUntil the last day of use
+ * @param tags for example {@code env=prod,team=shop}
  */
 public record GenerateRequest(
         String type,
@@ -27,13 +28,15 @@ public record GenerateRequest(
         @Nullable String parameters,
         @Nullable Boolean extractable,
         @Nullable String validFrom,
-        @Nullable String validUntil) {
+        @Nullable String validUntil,
+        @Nullable String tags) {
 
     /** The text that the request gives for a property. */
     public @Nullable String text(KeyProperty property) {
         return switch (property) {
             case VALID_FROM -> validFrom;
             case VALID_UNTIL -> validUntil;
+            case TAGS -> tags;
         };
     }
 }

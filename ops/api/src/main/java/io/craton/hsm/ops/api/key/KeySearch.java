@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param usage for example {@code sign}
  * @param state one of {@link KeyEntry#STATES}
  * @param unusedDays only keys without a recorded use in this number of days
+ * @param tags only keys with all these tags: {@code NAME=VALUE} or {@code NAME}, separated by commas
  * @param sort a column, with a leading minus for descending order; default {@code label}
  */
 public record KeySearch(
@@ -20,6 +21,7 @@ public record KeySearch(
         @Nullable String usage,
         @Nullable String state,
         @Nullable Integer unusedDays,
+        @Nullable String tags,
         @Nullable String sort,
         @Nullable String cursor,
         @Nullable Integer limit) {
@@ -28,6 +30,7 @@ public record KeySearch(
     public @Nullable String filter(KeyProperty property) {
         return switch (property) {
             case VALID_FROM, VALID_UNTIL -> null;
+            case TAGS -> tags;
         };
     }
 }

@@ -39,6 +39,7 @@ import picocli.CommandLine.Option;
             AttestCommands.Attest.class,
             AttestCommands.UsageStatement.class,
             KeyGenerateCommand.class,
+            KeyTagsCommand.class,
             KeyImportCommand.class,
             KeyExportCommand.class,
             KeyStateCommands.Show.class,
@@ -103,6 +104,12 @@ public final class KeyCommands {
         private @Nullable Integer unusedDays;
 
         @Option(
+                names = "--tags",
+                paramLabel = "LIST",
+                description = "Only keys with all these tags: NAME=VALUE, or NAME for any value, with commas.")
+        private @Nullable String tags;
+
+        @Option(
                 names = "--sort",
                 paramLabel = "COLUMN",
                 description =
@@ -122,14 +129,15 @@ public final class KeyCommands {
 
         @Override
         public Integer call() throws CliException {
-            if (asObjects && (usage != null || state != null || unusedDays != null || sort != null)) {
+            if (asObjects && (usage != null || state != null || unusedDays != null || tags != null || sort != null)) {
                 throw new CliException(ExitCode.USAGE, "the filters for --objects are --search, --kind and --type");
             }
             return login.within(client(), asObjects ? this::objects : this::keys);
         }
 
         private int keys(AdminClient client, String session) throws CliException {
-            KeySearch filter = new KeySearch(search, kind, keyType, usage, state, unusedDays, sort, cursor, limit);
+            KeySearch filter =
+                    new KeySearch(search, kind, keyType, usage, state, unusedDays, tags, sort, cursor, limit);
             Response<KeyList> found = client.call(KeyApi.LIST, filter, session);
             show(found, KeyText::list);
             if (found.value().truncated()) {

@@ -68,6 +68,9 @@ final class KeyGenerateCommand extends AdminCommand {
     @Option(names = "--valid-until", paramLabel = "DATE", description = "Last day of use in UTC, as YYYY-MM-DD.")
     private @Nullable String validUntil;
 
+    @Option(names = "--tags", paramLabel = "LIST", description = "Tags of the key: NAME=VALUE, with commas.")
+    private @Nullable String tags;
+
     @Spec
     void listTypes(CommandSpec command) {
         command.usageMessage()
@@ -93,7 +96,7 @@ final class KeyGenerateCommand extends AdminCommand {
             throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
         GenerateRequest request = new GenerateRequest(
-                type, label, id, bits, curve, usage, parameters, extractable, validFrom, validUntil);
+                type, label, id, bits, curve, usage, parameters, extractable, validFrom, validUntil, tags);
         return login.within(client(), (client, session) -> {
             progress("Generating...");
             return report(client.call(KeyApi.GENERATE, request, session), Generated::words);

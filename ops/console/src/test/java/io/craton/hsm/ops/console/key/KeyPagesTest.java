@@ -250,6 +250,22 @@ class KeyPagesTest {
                 .contains("<p class=\"loss\">" + Objects.requireNonNull(warning).substring(0, 12));
     }
 
+    @Test
+    void generatesAKeyWithTagsFiltersByThemAndEditsThem() {
+        open();
+        assertThat(post("/slots/{slot}/generate", "0", "", "type=aes&label=data&tags=env%3D%3Cb%3Eprod"))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(page("/keys", "", Map.of("tags", "env")))
+                .contains("env=&lt;b&gt;prod", "--tags=env", "Tags (optional)");
+        assertThat(page("/keys", "", Map.of("tags", "team"))).contains("No matching keys");
+        assertThat(page("/slots/{slot}/keys/{key}", "name:data", Map.of()))
+                .contains("Edit tags", "<dd>env=&lt;b&gt;prod");
+
+        assertThat(post("/slots/{slot}/keys/{key}/properties", "0", "name:data", "property=tags&replace=true&set="))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(keys.show("data").at("/key/properties")).isEmpty();
+    }
+
     private void open() {
         assertThat(post("/slots/{slot}/open", "0", "", "pin=1234")).isInstanceOf(FormResult.Done.class);
     }

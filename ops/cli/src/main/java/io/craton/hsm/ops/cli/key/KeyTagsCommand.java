@@ -1,0 +1,43 @@
+package io.craton.hsm.ops.cli.key;
+
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyChanged;
+import io.craton.hsm.ops.api.key.PropertyChange;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.ExitCode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Sets and removes the tags of a key. */
+@Command(
+        name = "tags",
+        description = {
+            "Set or remove tags of a key. They apply to all its versions.",
+            "",
+            "Example: craton-admin key tags --token payments signing --set env=prod,team=shop --remove owner"
+        })
+final class KeyTagsCommand extends KeyCommand.WithPin {
+    @Option(names = "--set", paramLabel = "LIST", description = "Tags to add or overwrite: NAME=VALUE, with commas.")
+    private @Nullable String set;
+
+    @Option(names = "--remove", paramLabel = "LIST", description = "Names of the tags to remove, with commas.")
+    private @Nullable String remove;
+
+    @Option(names = "--replace", description = "Remove all tags that are not in --set.")
+    private boolean replace;
+
+    @Override
+    void check() throws CliException {
+        if (set == null && remove == null && !replace) {
+            throw new CliException(ExitCode.USAGE, "specify --set, --remove or --replace; 'key show' lists the tags");
+        }
+    }
+
+    @Override
+    int run(SelectedKey key) throws CliException {
+        PropertyChange change = new PropertyChange(KeyProperty.TAGS.field(), set, remove, replace);
+        return report(key.call(KeyApi.CHANGE_PROPERTY, change), KeyChanged::words);
+    }
+}
