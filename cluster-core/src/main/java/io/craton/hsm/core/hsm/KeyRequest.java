@@ -6,7 +6,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
@@ -28,7 +28,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     KeyScope scope();
 
     /** A request that changes one key. */
-    sealed interface Changing extends KeyRequest<KeyChanged> {
+    sealed interface Changing extends KeyRequest<KeyChangeResult> {
         ObjectHandle key();
     }
 

@@ -13,7 +13,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -210,7 +210,7 @@ public final class KeyService {
      *
      * @throws Refusal NAME_TAKEN if another key has the name or the ID
      */
-    public Key importKey(String name, KeyMaterial material, KeyProperties properties) {
+    public Key importKey(String name, SuppliedKey material, KeyProperties properties) {
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
         List<ObjectHandle> created = new NewObjects(token).createKey(name, parts);
         return find(new KeySelector.WithHandle(created.getFirst()));
@@ -227,7 +227,7 @@ public final class KeyService {
      * Like {@link #rotate}, with a value that the caller gives and closes. The new version has the same attributes as a
      * generated one.
      */
-    public Key addVersion(Key key, KeyMaterial material, Duration overlap, Staging staging) {
+    public Key addVersion(Key key, SuppliedKey material, Duration overlap, Staging staging) {
         Key.Version seen = key.selectedVersion();
         if (!seen.main().attributes().keyType().equals(Optional.of(material.type()))) {
             throw TokenAccess.refusal(KeyRefusal.OTHER_KIND);
@@ -333,12 +333,12 @@ public final class KeyService {
         return new VersionedSecrets(token);
     }
 
-    private KeyChanged change(ObjectHandle key, KeyChange change) {
+    private KeyChangeResult change(ObjectHandle key, KeyChange change) {
         return token.ask(new KeyRequest.Change(token.scope(), key, change));
     }
 
     /** Another request can destroy the key before the token describes it. */
-    static Key after(KeyChanged change) {
+    static Key after(KeyChangeResult change) {
         return change.key().orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NO_SUCH_KEY));
     }
 }

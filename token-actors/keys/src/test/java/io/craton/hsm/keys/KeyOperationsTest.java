@@ -112,7 +112,7 @@ class KeyOperationsTest {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         KeyPair pair = generator.generateKeyPair();
-        try (KeyMaterial material = KeyMaterial.ofPkcs8(pair.getPrivate().getEncoded(), hsm.secrets())) {
+        try (SuppliedKey material = SuppliedKey.ofPkcs8(pair.getPrivate().getEncoded(), hsm.secrets())) {
             keys.importKey(
                     "rsa", material, KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.SIGN, KeyPurpose.ENCRYPT)));
         }
@@ -278,7 +278,7 @@ class KeyOperationsTest {
     }
 
     private Key importSecret(String name, KeyType type, KeyPurpose purpose) {
-        try (KeyMaterial material = KeyMaterial.ofSecretKey(type, hsm.secrets().take(VALUE.clone()))) {
+        try (SuppliedKey material = SuppliedKey.ofSecretKey(type, hsm.secrets().take(VALUE.clone()))) {
             return keys.importKey(name, material, KeyProperties.DEFAULT.withPurposes(Set.of(purpose)));
         }
     }

@@ -91,8 +91,8 @@ class KeyServiceTest {
     void importsAKeyPairAndAddsAVersionWithTheSameUsage() throws GeneralSecurityException {
         KeyPair next = KeyPairGenerator.getInstance("EC").generateKeyPair();
         KeyProperties derives = KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.DERIVE));
-        try (KeyMaterial first = pkcs8(KeyPairGenerator.getInstance("EC").generateKeyPair());
-                KeyMaterial second = pkcs8(next)) {
+        try (SuppliedKey first = pkcs8(KeyPairGenerator.getInstance("EC").generateKeyPair());
+                SuppliedKey second = pkcs8(next)) {
             keys.addVersion(keys.importKey("ecdh", first, derives), second, Duration.ZERO, Staging.NEVER);
         }
 
@@ -108,10 +108,10 @@ class KeyServiceTest {
     @Test
     void addsOnlyVersionsOfTheSameType() {
         Key key = keys.generate("data", KeySpec.named("aes"), KeyProperties.DEFAULT);
-        try (KeyMaterial aes =
-                        KeyMaterial.ofSecretKey(KeyType.AES, hsm.secrets().take(new byte[32]));
-                KeyMaterial other =
-                        KeyMaterial.ofSecretKey(KeyType.HKDF, hsm.secrets().take(new byte[32]))) {
+        try (SuppliedKey aes =
+                        SuppliedKey.ofSecretKey(KeyType.AES, hsm.secrets().take(new byte[32]));
+                SuppliedKey other =
+                        SuppliedKey.ofSecretKey(KeyType.HKDF, hsm.secrets().take(new byte[32]))) {
             refusal(() -> keys.addVersion(key, other, Duration.ZERO, Staging.NEVER));
 
             assertThat(keys.addVersion(key, aes, Duration.ZERO, Staging.NEVER).versions())
@@ -154,8 +154,8 @@ class KeyServiceTest {
                 shop.secrets().read(shop.find(KeySelector.name("shop-password")).current()));
     }
 
-    private KeyMaterial pkcs8(KeyPair pair) {
-        return KeyMaterial.ofPkcs8(pair.getPrivate().getEncoded(), hsm.secrets());
+    private SuppliedKey pkcs8(KeyPair pair) {
+        return SuppliedKey.ofPkcs8(pair.getPrivate().getEncoded(), hsm.secrets());
     }
 
     private static Refusal refusal(Runnable request) {

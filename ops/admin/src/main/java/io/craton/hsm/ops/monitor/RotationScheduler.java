@@ -12,7 +12,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.ops.alerts.AlertKind;
@@ -192,7 +192,7 @@ public final class RotationScheduler {
         KeyRequest.Changing request = due.isDeletion()
                 ? new KeyRequest.Change(KeyScope.of(slot), due.key(), new KeyChange.DestroyIfDue())
                 : new KeyRequest.RotateIfDue(slot, due.key());
-        if (!(rotations.hsm().ask(call, request) instanceof Outcome.Refused<KeyChanged>(Fault fault))) {
+        if (!(rotations.hsm().ask(call, request) instanceof Outcome.Refused<KeyChangeResult>(Fault fault))) {
             failures.remove(job);
             return;
         }

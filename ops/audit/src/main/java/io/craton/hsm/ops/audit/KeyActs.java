@@ -7,7 +7,7 @@ import io.craton.hsm.core.audit.Act.Detail;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class KeyActs {
     }
 
     /** What the record of a successful change adds. */
-    static List<Detail> result(KeyRequest.Changing request, KeyChanged changed) {
+    static List<Detail> result(KeyRequest.Changing request, KeyChangeResult changed) {
         List<Detail> details = new ArrayList<>();
         if (!changed.objects().isEmpty()) {
             details.add(detail("objects", new RecordNames.Handles(changed.objects())));

@@ -31,7 +31,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -235,7 +235,7 @@ class AuditedHsmTest {
             case HsmRequest.EncapsulateKey _ -> Outcome.done(new EncapsulatedKey(object, new byte[1]));
             case HsmRequest.CreateObjects _ -> Outcome.done(List.of(object));
             case HsmRequest.DestroyObject _ -> Outcome.OK;
-            case KeyRequest.Changing _ -> Outcome.done(new KeyChanged(Optional.empty(), List.of(object)));
+            case KeyRequest.Changing _ -> Outcome.done(new KeyChangeResult(Optional.empty(), List.of(object)));
             case HsmRequest.GetAttributes _ -> Outcome.done(List.of());
             default -> Outcome.done(object);
         };

@@ -14,7 +14,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lease.SearchGrant;
@@ -88,7 +88,7 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record KeyRefused(KeyRefusal reason) implements TokenReply {}
 
-    record KeyDone(KeyChanged change) implements TokenReply {}
+    record KeyDone(KeyChangeResult change) implements TokenReply {}
 
     record KeysRead(KeyQuestion.Answer answer) implements TokenReply {}
 

@@ -15,7 +15,7 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -265,7 +265,7 @@ final class TokenReader {
         if (!(first instanceof TokenReply.Answer(Result result))) {
             return plain;
         }
-        TokenReply done = new TokenReply.KeyDone(new KeyChanged(
+        TokenReply done = new TokenReply.KeyDone(new KeyChangeResult(
                 new KeyViews(vault.keys(state), command.by(), clock()).key(command.key()),
                 result instanceof Result.Objects it ? it.handles() : List.of()));
         return plain instanceof TokenReply.Repeated ? new TokenReply.Repeated(done) : done;

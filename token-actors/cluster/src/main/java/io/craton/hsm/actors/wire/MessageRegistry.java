@@ -41,7 +41,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -375,7 +375,7 @@ public final class MessageRegistry {
             new Entry(702, RotationSchedule.class),
             new Entry(703, ScheduledDeletion.class),
             new Entry(704, KeyPage.class),
-            new Entry(705, KeyChanged.class),
+            new Entry(705, KeyChangeResult.class),
             new Entry(706, KeyRefusal.class),
             new Entry(707, DueKeys.class),
             new Entry(708, DueKeys.Due.class));

@@ -23,7 +23,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
@@ -148,7 +148,7 @@ class KeyRequestTest {
         Key first = pair("www");
         KeyRequest.Rotate request = new KeyRequest.Rotate(session, first.selected(), 1, DAY, Staging.NEVER);
         Call call = app.call();
-        KeyChanged rotated = done(app.at().ask(call, request));
+        KeyChangeResult rotated = done(app.at().ask(call, request));
 
         app.moveTo("n3");
 

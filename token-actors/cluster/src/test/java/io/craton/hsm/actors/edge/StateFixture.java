@@ -16,7 +16,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -124,7 +124,7 @@ public final class StateFixture {
     public Outcome<List<ObjectHandle>> change(ObjectHandle key, KeyState to, long liftsMillis) {
         return asOperator(
                         new KeyRequest.Change(KeyScope.of(slot), key, new KeyChange.SetState(to, "test", liftsMillis)))
-                .map(KeyChanged::objects);
+                .map(KeyChangeResult::objects);
     }
 
     <R> Outcome<R> asOperator(KeyRequest<R> request) {

@@ -27,7 +27,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -371,7 +371,7 @@ class TravellingMessagesTest {
                         4,
                         21),
                 new TokenReply.KeyRefused(KeyRefusal.NOT_DUE),
-                new TokenReply.KeyDone(new KeyChanged(Optional.of(KEY), List.of(OBJECT))),
+                new TokenReply.KeyDone(new KeyChangeResult(Optional.of(KEY), List.of(OBJECT))),
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
                 new TokenReply.SealedAgain(3),

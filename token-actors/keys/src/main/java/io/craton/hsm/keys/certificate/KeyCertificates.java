@@ -4,7 +4,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -37,7 +37,7 @@ public record KeyCertificates(KeyService keys) {
         List<Template> templates = certificates.stream()
                 .map(it -> it.template(label, version.id()))
                 .toList();
-        KeyChanged changed = keys.token()
+        KeyChangeResult changed = keys.token()
                 .inSession(session -> new KeyRequest.ReplaceCertificates(session, version.handle(), templates));
         return changed.objects().stream()
                 .filter(handle -> !version.handles().contains(handle))

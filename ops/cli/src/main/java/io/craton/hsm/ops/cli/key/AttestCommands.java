@@ -171,7 +171,7 @@ public final class AttestCommands {
     }
 
     /** A subcommand of {@code key} that prints a statement. */
-    abstract static class OfKey extends KeyCommand.WithPin {
+    abstract static class OfKey extends SelectedKeyCommand.WithPin {
         private final Endpoint<Statements.Request, Statements.Signed> endpoint;
 
         @Option(

@@ -13,7 +13,7 @@ final class KeyCertificateCommands {
     private KeyCertificateCommands() {}
 
     /** The names in a request or certificate. */
-    abstract static class Signing extends KeyCommand.WithPin {
+    abstract static class Signing extends SelectedKeyCommand.WithPin {
         @Option(
                 names = "--subject",
                 required = true,

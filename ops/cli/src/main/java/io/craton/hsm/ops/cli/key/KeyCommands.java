@@ -177,7 +177,7 @@ public final class KeyCommands {
                 "",
                 "Example: craton-admin key show --token payments signing"
             })
-    static final class Show extends KeyCommand.OrPublic {
+    static final class Show extends SelectedKeyCommand.OrPublic {
         @Option(
                 names = "--attributes",
                 description = "Show the PKCS#11 attributes of its objects instead, except sensitive values.")
@@ -196,7 +196,7 @@ public final class KeyCommands {
                 "",
                 "Example: craton-admin key public-key --token payments --public signing > signing.pem"
             })
-    static final class PublicKey extends KeyCommand.OrPublic {
+    static final class PublicKey extends SelectedKeyCommand.OrPublic {
         @Option(names = "--openssh", description = "Print a line for authorized_keys, with the label as its comment.")
         private boolean forOpenSsh;
 
@@ -225,7 +225,7 @@ public final class KeyCommands {
                 "",
                 "Example: craton-admin key certificates --token payments --public signing"
             })
-    static final class Certificates extends KeyCommand.OrPublic {
+    static final class Certificates extends SelectedKeyCommand.OrPublic {
         @Override
         int run(SelectedKey key) throws CliException {
             List<CertificateEntry> found = key.details().certificates();

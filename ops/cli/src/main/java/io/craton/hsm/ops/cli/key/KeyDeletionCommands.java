@@ -31,7 +31,7 @@ final class KeyDeletionCommands {
                 "Example: craton-admin key destroy --token payments old-signing --all-versions",
                 "Example: craton-admin key destroy --token payments signing --only certificate"
             })
-    static final class Destroy extends KeyCommand.OrPublic {
+    static final class Destroy extends SelectedKeyCommand.OrPublic {
         @Option(names = "--all-versions", description = "Destroy the other versions of the key too.")
         private boolean allVersions;
 
@@ -95,7 +95,7 @@ final class KeyDeletionCommands {
                 "",
                 "Example: craton-admin key deletion schedule --token payments old-signing --after 30d"
             })
-    static final class Schedule extends KeyCommand.WithPin {
+    static final class Schedule extends SelectedKeyCommand.WithPin {
         @Option(
                 names = "--after",
                 required = true,
@@ -121,7 +121,7 @@ final class KeyDeletionCommands {
                 "",
                 "Example: craton-admin key deletion cancel --token payments old-signing"
             })
-    static final class Cancel extends KeyCommand.WithPin {
+    static final class Cancel extends SelectedKeyCommand.WithPin {
         @Override
         int run(SelectedKey key) throws CliException {
             return report(key.call(KeyApi.CANCEL_DELETION, new Nothing()), KeyChanged::words);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "",
             "Example: craton-admin key export --token payments signing --format pkcs12 --file signing.p12"
         })
-final class KeyExportCommand extends KeyCommand.WithPin {
+final class KeyExportCommand extends SelectedKeyCommand.WithPin {
     enum Format {
         pem,
         pkcs8,

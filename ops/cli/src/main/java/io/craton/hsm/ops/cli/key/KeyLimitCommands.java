@@ -33,7 +33,7 @@ final class KeyLimitCommands {
                 "",
                 "Example: craton-admin key limit show --token payments signing"
             })
-    static final class Show extends KeyCommand.OrPublic {
+    static final class Show extends SelectedKeyCommand.OrPublic {
         @Override
         int run(SelectedKey key) throws CliException {
             return show(key.call(KeyApi.SHOW_LIMITS, new Nothing()), it -> text(key, it));
@@ -49,7 +49,7 @@ final class KeyLimitCommands {
                 "Example: craton-admin key limit set --token payments signing --operation sign --total 10000 --per-day 500",
                 "Example: craton-admin key limit set --token payments signing --operation sign --used 7200 --used-today 90"
             })
-    static final class SetLimit extends KeyCommand.WithPin {
+    static final class SetLimit extends SelectedKeyCommand.WithPin {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
@@ -102,7 +102,7 @@ final class KeyLimitCommands {
                 "",
                 "Example: craton-admin key limit remove --token payments signing --operation sign --period day"
             })
-    static final class Remove extends KeyCommand.WithPin {
+    static final class Remove extends SelectedKeyCommand.WithPin {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 

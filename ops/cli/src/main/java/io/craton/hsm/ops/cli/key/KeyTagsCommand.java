@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             "",
             "Example: craton-admin key tags --token payments signing --set env=prod,team=shop --remove owner"
         })
-final class KeyTagsCommand extends KeyCommand.WithPin {
+final class KeyTagsCommand extends SelectedKeyCommand.WithPin {
     @Option(names = "--set", paramLabel = "LIST", description = "Tags to add or overwrite: NAME=VALUE, with commas.")
     private @Nullable String set;
 

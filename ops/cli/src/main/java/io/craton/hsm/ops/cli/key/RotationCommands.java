@@ -29,7 +29,7 @@ final class RotationCommands {
     private RotationCommands() {}
 
     /** A command that replaces the current version of a key, now or later. */
-    abstract static class Replacing extends KeyCommand.WithPin {
+    abstract static class Replacing extends SelectedKeyCommand.WithPin {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
@@ -90,7 +90,7 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key versions --token payments card-data"
             })
-    static final class Versions extends KeyCommand.WithPin {
+    static final class Versions extends SelectedKeyCommand.WithPin {
         @Override
         int run(SelectedKey key) throws CliException {
             return show(key.call(KeyApi.VERSIONS, new Nothing()), Versions::text);
@@ -195,7 +195,7 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key rotation remove --token payments card-data"
             })
-    static final class RemoveSchedule extends KeyCommand.WithPin {
+    static final class RemoveSchedule extends SelectedKeyCommand.WithPin {
         @Override
         int run(SelectedKey key) throws CliException {
             return report(key.call(KeyApi.UNSCHEDULE_ROTATION, new Nothing()), Rotations.Result::words);

@@ -164,7 +164,7 @@ public final class TransferCommands {
                 "",
                 "Example: craton-admin transfer export --token payments signing --to standby > signing.transfer"
             })
-    static final class Export extends KeyCommand.WithPin {
+    static final class Export extends SelectedKeyCommand.WithPin {
         @Option(
                 names = "--to",
                 required = true,

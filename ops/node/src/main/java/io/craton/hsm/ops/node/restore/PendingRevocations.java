@@ -30,7 +30,7 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.KeyUser;
@@ -190,7 +190,7 @@ public record PendingRevocations(
                                         KeyScope.of(new SlotId(it.slot())),
                                         it.key(),
                                         new KeyChange.RepeatState(change)))
-                        instanceof Outcome.Refused<KeyChanged>(Fault fault)
+                        instanceof Outcome.Refused<KeyChangeResult>(Fault fault)
                 && fault != Fault.SLOT_ID_INVALID) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
         }

@@ -16,7 +16,7 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyChanged;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -165,7 +165,7 @@ public final class KeyRequestHandler {
                 .map(KeyQuestion.StateRead::status);
     }
 
-    private Outcome<KeyChanged> apply(Call call, KeyRequest.Change request) {
+    private Outcome<KeyChangeResult> apply(Call call, KeyRequest.Change request) {
         boolean destroys =
                 request.change() instanceof KeyChange.Destroy || request.change() instanceof KeyChange.DestroyIfDue;
         if (destroys) {
@@ -180,7 +180,7 @@ public final class KeyRequestHandler {
                 destroys ? Denial.DESTROY_NOT_GRANTED : Denial.LIFECYCLE_NOT_GRANTED);
     }
 
-    private Outcome<KeyChanged> rotate(Call call, KeyRequest.Changing request, Optional<VersionTerms> terms) {
+    private Outcome<KeyChangeResult> rotate(Call call, KeyRequest.Changing request, Optional<VersionTerms> terms) {
         KeyScope scope = request.scope();
         KeyQuestion question = new KeyQuestion.PlanSuccessor(
                 request.key(), terms, placement.ids().next());
@@ -203,17 +203,17 @@ public final class KeyRequestHandler {
     }
 
     /** An earlier attempt of the same request may be the reason for the refusal. */
-    private Outcome<KeyChanged> rotatedBefore(Call call, KeyRequest.Changing request, KeyQuestion.Answer refusal) {
+    private Outcome<KeyChangeResult> rotatedBefore(Call call, KeyRequest.Changing request, KeyQuestion.Answer refusal) {
         Outcome<Result> earlier = request.scope().session().isEmpty()
                 ? Outcome.done(Result.NOTHING)
                 : sessions.ask(call, request.scope().slot(), new TokenCommand.FindResult(sessions.cause(call)));
         return earlier.flatMap(result -> result instanceof Result.Objects(List<ObjectHandle> objects)
-                ? find(call, request).map(key -> new KeyChanged(Optional.of(key), objects))
+                ? find(call, request).map(key -> new KeyChangeResult(Optional.of(key), objects))
                 : denied(call, refused(call, refusal), Denial.LIFECYCLE_NOT_GRANTED));
     }
 
     /** The templates get the labels of the current version first, because the grant to create them depends on these. */
-    private Outcome<KeyChanged> addVersion(Call call, KeyRequest.AddVersion request) {
+    private Outcome<KeyChangeResult> addVersion(Call call, KeyRequest.AddVersion request) {
         if (request.templates().isEmpty()) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
@@ -251,7 +251,7 @@ public final class KeyRequestHandler {
                 template.keyMaterial());
     }
 
-    private Outcome<KeyChanged> replaceCertificates(Call call, KeyRequest.ReplaceCertificates request) {
+    private Outcome<KeyChangeResult> replaceCertificates(Call call, KeyRequest.ReplaceCertificates request) {
         return find(call, request)
                 .map(key -> request.certificates().stream()
                         .map(it -> certificateOf(key.selectedVersion(), it))
@@ -297,12 +297,12 @@ public final class KeyRequestHandler {
     }
 
     /** @param denial the reason to record if the grants do not allow it */
-    private Outcome<KeyChanged> change(Call call, KeyRequest.Changing request, KeyCommand command, Denial denial) {
+    private Outcome<KeyChangeResult> change(Call call, KeyRequest.Changing request, KeyCommand command, Denial denial) {
         if (call.remainingNanos() == 0) {
             // The caller sees a failure, so it must not find the change later.
             return Outcome.refused(Fault.DEVICE_ERROR);
         }
-        Outcome<KeyChanged> changed = send(
+        Outcome<KeyChangeResult> changed = send(
                         call, request.scope(), to -> new TokenMessage.ChangeKey(command, to), TokenReply.KeyDone.class)
                 .map(done -> {
                     done.change().key().ifPresent(key -> named(call, key));
@@ -311,7 +311,7 @@ public final class KeyRequestHandler {
         return denied(call, changed, denial);
     }
 
-    private static Outcome<KeyChanged> denied(Call call, Outcome<KeyChanged> changed, Denial denial) {
+    private static Outcome<KeyChangeResult> denied(Call call, Outcome<KeyChangeResult> changed, Denial denial) {
         return call.rules().keyRefusal().equals(Optional.of(KeyRefusal.NOT_GRANTED))
                 ? call.access().deny(denial, Fault.ACTION_PROHIBITED)
                 : changed;

@@ -10,4 +10,4 @@ import java.util.Optional;
  * @param key as it is after the change; empty if the part that the request named no longer exists
  * @param objects those that were created or destroyed, or that a change of state covers. A retry gets the first 64.
  */
-public record KeyChanged(Optional<Key> key, List<ObjectHandle> objects) {}
+public record KeyChangeResult(Optional<Key> key, List<ObjectHandle> objects) {}

@@ -6,12 +6,12 @@ import io.craton.hsm.ops.cli.command.TokenLogin;
 import picocli.CommandLine.Mixin;
 
 /** A command for one key of a token. */
-abstract class KeyCommand extends AdminCommand {
+abstract class SelectedKeyCommand extends AdminCommand {
     @Mixin
     private KeySelection key = new KeySelection();
 
     /** A command that needs the user PIN. */
-    abstract static class WithPin extends KeyCommand {
+    abstract static class WithPin extends SelectedKeyCommand {
         @Mixin
         private TokenLogin login = new TokenLogin();
 
@@ -22,7 +22,7 @@ abstract class KeyCommand extends AdminCommand {
     }
 
     /** A command that also works on public objects without the PIN. */
-    abstract static class OrPublic extends KeyCommand {
+    abstract static class OrPublic extends SelectedKeyCommand {
         @Mixin
         private TokenLogin.OrPublic login = new TokenLogin.OrPublic();
 

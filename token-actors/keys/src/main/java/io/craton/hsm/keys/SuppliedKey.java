@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** The value of a private or secret key that a caller brings. Closing it wipes the value. Not thread-safe. */
-public final class KeyMaterial implements AutoCloseable {
+public final class SuppliedKey implements AutoCloseable {
     /** They select the size of a generated key, and follow from the value of an imported one. */
     private static final List<AttributeType> OF_GENERATION = List.of(
             AttributeType.VALUE_LEN,
@@ -27,15 +27,15 @@ public final class KeyMaterial implements AutoCloseable {
 
     private final Template key;
 
-    private KeyMaterial(Template key) {
+    private SuppliedKey(Template key) {
         this.key = key;
     }
 
     /** Takes ownership of the value. */
-    public static KeyMaterial ofSecretKey(KeyType type, Secret value) {
+    public static SuppliedKey ofSecretKey(KeyType type, Secret value) {
         Attributes kind =
                 Attributes.builder().put(ObjectClass.SECRET_KEY).put(type).build();
-        return new KeyMaterial(Template.of(kind, Map.of(AttributeType.VALUE, value)));
+        return new SuppliedKey(Template.of(kind, Map.of(AttributeType.VALUE, value)));
     }
 
     /**
@@ -43,9 +43,9 @@ public final class KeyMaterial implements AutoCloseable {
      *
      * @throws Refusal if it is malformed or its algorithm is not supported
      */
-    public static KeyMaterial ofPkcs8(byte[] encoded, SecretStore secrets) {
+    public static SuppliedKey ofPkcs8(byte[] encoded, SecretStore secrets) {
         try {
-            return new KeyMaterial(KeyTemplates.privateKey("PRIVATE KEY", encoded, secrets));
+            return new SuppliedKey(KeyTemplates.privateKey("PRIVATE KEY", encoded, secrets));
         } catch (Der.MalformedException e) {
             throw Refusal.malformed("The key cannot be imported: " + e.getMessage() + ".");
         }
