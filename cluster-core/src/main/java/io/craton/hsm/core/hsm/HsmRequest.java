@@ -183,7 +183,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     /**
      * Returns one page of the matching objects that the session can see.
      *
-     * @param after the last handle of the previous page, or {@link FoundObjects#START} for the first page
+     * @param after {@link FoundObjects#reached} of the previous page, or {@link FoundObjects#START} for the first
      * @param limit the maximum number of handles, at least 1
      */
     record FindObjects(SessionHandle session, Template wanted, ObjectHandle after, int limit)

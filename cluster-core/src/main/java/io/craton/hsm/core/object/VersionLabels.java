@@ -43,6 +43,11 @@ public final class VersionLabels {
                 .orElse(label);
     }
 
+    /** Whether the label of an object ends with the suffix of its version. */
+    public static boolean hasSuffix(Attributes object) {
+        return !nameOf(object).equals(object.bytes(AttributeType.LABEL).orElse(Octets.EMPTY));
+    }
+
     /** Whether a search has both a label and an ID, so that the label may be the name of another version. */
     public static boolean namesVersion(Attributes wanted) {
         return wanted.has(AttributeType.LABEL)

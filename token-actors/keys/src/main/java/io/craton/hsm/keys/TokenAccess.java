@@ -136,9 +136,9 @@ public final class TokenAccess {
     public List<ObjectHandle> find(Attributes wanted) {
         Attributes stored = wanted.toBuilder().put(AttributeType.TOKEN, true).build();
         List<ObjectHandle> found = new ArrayList<>();
-        FoundObjects page;
+        FoundObjects page = FoundObjects.at(List.of(), false);
         do {
-            ObjectHandle after = found.isEmpty() ? FoundObjects.START : found.getLast();
+            ObjectHandle after = page.reached();
             page = inSession(session -> new HsmRequest.FindObjects(session, Template.of(stored), after, MAX_FOUND));
             found.addAll(page.handles());
         } while (!page.isLast() && !page.handles().isEmpty() && found.size() < MAX_FOUND);

@@ -134,8 +134,7 @@ final class ObjectRequests {
     }
 
     /**
-     * The cursor is the last handle of the previous page. Handles are never reused, so any node can continue the
-     * search.
+     * The cursor is a position, as in {@link FoundObjects}, so any node can continue the search.
      */
     Outcome<Reply> find(Call call, Request.FindObjects request) {
         SessionHandle session = new SessionHandle(request.session());
@@ -153,7 +152,8 @@ final class ObjectRequests {
 
     private static Reply page(FoundObjects found) {
         long[] handles = found.handles().stream().mapToLong(ObjectHandle::value).toArray();
-        return new Reply.FindObjects(handles, found.isLast() ? 0 : handles[handles.length - 1]);
+        return new Reply.FindObjects(
+                handles, found.isLast() ? 0 : found.reached().value());
     }
 
     /** Nothing can match, but an invalid session must still be rejected. */

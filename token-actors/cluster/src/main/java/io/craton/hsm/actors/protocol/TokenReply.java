@@ -44,7 +44,7 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record Viewed(TokenView view) implements TokenReply {}
 
-    /** A page of handles, ordered as in {@code FoundObjects}. A page shorter than requested is the last. */
+    /** A page of positions, as in {@code FoundObjects}. A page shorter than requested is the last. */
     record Found(List<ObjectHandle> objects) implements TokenReply {}
 
     /** Like {@link Found}, with the terms on which the node may use and cache the handles. */

@@ -40,7 +40,6 @@ import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -210,39 +209,47 @@ final class TokenReader {
         TokenKeys keys = vault.keys(state);
         long now = clock().millis();
         int limit = Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND);
-        List<ObjectHandle> found = matching(keys, it)
-                .filter(object ->
-                        (showsRetired || now < keys.hiddenFromMillis(object.handle())) && isGranted.test(object))
+        Predicate<Key.Part> isShown =
+                object -> (showsRetired || now < keys.hiddenFromMillis(object.handle())) && isGranted.test(object);
+        return new TokenReply.Found(candidates(keys, it.wanted(), it.after())
+                .filter(position -> matching(keys, it, FoundObjects.handleAt(position))
+                        .filter(isShown)
+                        .isPresent())
                 .limit(limit)
-                .map(Key.Part::handle)
-                .sorted(Comparator.comparing(keys::isOfOtherVersion))
-                .toList();
-        return new TokenReply.Found(FoundObjects.page(found, limit));
+                .toList());
     }
 
     /** Whether a search result has a certificate that time alone will remove from it, so that no node may cache it. */
     boolean expires(TokenState state, List<ObjectHandle> found) {
         TokenKeys keys = vault.keys(state);
-        return found.stream().anyMatch(object -> keys.hiddenFromMillis(object) != Long.MAX_VALUE);
+        return found.stream()
+                .anyMatch(object -> keys.hiddenFromMillis(FoundObjects.handleAt(object)) != Long.MAX_VALUE);
     }
 
-    private Stream<Key.Part> matching(TokenKeys keys, TokenMessage.FindObjects it) {
+    /** The positions of the objects that can match, in the order of {@link FoundObjects}. */
+    private Stream<ObjectHandle> candidates(TokenKeys keys, Attributes wanted, ObjectHandle after) {
         TokenState state = keys.state();
-        boolean asUser = isUser(state, it.application());
-        Attributes wanted = it.wanted();
         Attributes indexed = VersionLabels.namesVersion(wanted)
                 ? wanted.toBuilder().remove(AttributeType.LABEL).build()
                 : wanted;
-        NavigableSet<ObjectHandle> candidates =
+        NavigableSet<ObjectHandle> all =
                 vault.candidates(indexed, state).orElseGet(() -> state.objects().navigableKeySet());
-        return candidates.tailSet(it.after(), false).stream()
-                .flatMap(handle -> state
-                        .object(handle)
-                        .filter(object -> visible(object, asUser))
-                        .flatMap(object -> vault.attributes(object, state))
-                        .filter(attributes -> keys.matches(handle, attributes, wanted))
-                        .map(attributes -> new Key.Part(handle, attributes))
-                        .stream());
+        Stream<ObjectHandle> rest = all.tailSet(after, false).stream();
+        if (state.lifecycles().versions().versions().isEmpty()) {
+            return rest;
+        }
+        return Stream.concat(
+                rest.filter(handle -> !keys.isOfOtherVersion(handle)),
+                all.stream()
+                        .filter(keys::isOfOtherVersion)
+                        .map(FoundObjects::ofOtherVersion)
+                        .filter(position -> position.compareTo(after) > 0));
+    }
+
+    private Optional<Key.Part> matching(TokenKeys keys, TokenMessage.FindObjects it, ObjectHandle handle) {
+        return seenBy(it.application(), handle, keys.state())
+                .filter(attributes -> keys.matches(handle, attributes, it.wanted()))
+                .map(attributes -> new Key.Part(handle, attributes));
     }
 
     TokenReply renew(TokenState state, TokenMessage.RenewLease it) {

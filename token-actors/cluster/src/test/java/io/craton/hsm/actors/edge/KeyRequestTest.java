@@ -35,9 +35,11 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -85,10 +87,79 @@ class KeyRequestTest {
                 .containsExactly(rotated.main().handle());
         assertThat(find(privateKeys().build()))
                 .containsExactly(rotated.main().handle(), first.main().handle());
-        rotate(rotated, DAY);
-        assertThat(app.find(session))
-                .as("in pages")
-                .containsExactlyInAnyOrderElementsOf(key(first).handles());
+    }
+
+    @Test
+    void returnsTheCurrentVersionsFirstAcrossPages() {
+        Key first = pair("www");
+        Key second = rotate(first, DAY);
+        Key other = pair("mail");
+        Key third = rotate(second, DAY);
+        List<ObjectHandle> expected = Stream.of(other, third, first, second)
+                .map(it -> it.main().handle())
+                .toList();
+
+        assertThat(oneByOne(_ -> {})).isEqualTo(expected);
+        restrict("class=private-key allow=use,destroy");
+        assertThat(find(privateKeys().build())).isEqualTo(expected);
+        assertThat(oneByOne(it -> done(keys.ask(new HsmRequest.DestroyObject(session, it)))))
+                .as("while the results are destroyed")
+                .isEqualTo(expected);
+    }
+
+    private List<ObjectHandle> oneByOne(Consumer<ObjectHandle> action) {
+        List<ObjectHandle> found = new ArrayList<>();
+        FoundObjects page = FoundObjects.at(List.of(), false);
+        while (!page.isLast()) {
+            page = done(keys.ask(new HsmRequest.FindObjects(
+                    session, Template.of(privateKeys().build()), page.reached(), 1)));
+            page.handles().forEach(action.andThen(found::add));
+        }
+        return found;
+    }
+
+    @Test
+    void givesASecretTokenKeyAnIdThatStillFindsItAfterARotation() {
+        ObjectHandle first = aes(Attributes.builder().put(AttributeType.TOKEN, true));
+        Attributes stored = Attributes.builder()
+                .put(AttributeType.LABEL, text("seal"))
+                .put(AttributeType.ID, id(first))
+                .build();
+
+        done(keys.ask(new KeyRequest.Rotate(session, first, 1, DAY, Staging.NEVER)));
+
+        assertThat(find(stored)).containsExactly(first);
+    }
+
+    @Test
+    void givesNoIdToSessionKeysKeyPairsOrKeysThatAskForAnEmptyOne() {
+        Attributes onToken = Attributes.builder().put(AttributeType.TOKEN, true).build();
+        Attributes curve = onToken.toBuilder()
+                .put(AttributeType.EC_PARAMS, NamedCurve.P_256.ecParams())
+                .build();
+        KeyPairHandles pair = done(keys.ask(new HsmRequest.GenerateKeyPair(
+                session, Mechanism.EC_KEY_PAIR_GEN, Template.of(curve), Template.of(onToken))));
+        ObjectHandle inSession = aes(Attributes.builder());
+        ObjectHandle explicit = aes(onToken.toBuilder().put(AttributeType.ID, Octets.EMPTY));
+
+        assertThat(Stream.of(pair.publicKey(), pair.privateKey(), inSession, explicit))
+                .allMatch(key -> id(key).isEmpty());
+        assertThat(id(done(keys.ask(new HsmRequest.CopyObject(session, inSession, Template.of(onToken)))))
+                        .length())
+                .as("a copy on the token")
+                .isEqualTo(16);
+    }
+
+    private ObjectHandle aes(Attributes.Builder template) {
+        template.put(AttributeType.LABEL, text("seal")).put(AttributeType.VALUE_LEN, 32);
+        return done(
+                keys.ask(new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(template.build()))));
+    }
+
+    private Octets id(ObjectHandle key) {
+        return done(keys.ask(new HsmRequest.GetPublicAttributes(session, key)))
+                .bytes(AttributeType.ID)
+                .orElseThrow();
     }
 
     @Test

@@ -255,9 +255,9 @@ public final class TestApplication {
     /** Every match, read in pages so small that there are several. */
     List<ObjectHandle> find(SessionHandle session, Attributes wanted) {
         List<ObjectHandle> found = new ArrayList<>();
-        FoundObjects page;
+        FoundObjects page = FoundObjects.at(List.of(), false);
         do {
-            ObjectHandle after = found.isEmpty() ? FoundObjects.START : found.getLast();
+            ObjectHandle after = page.reached();
             page = done(at().ask(call(), new HsmRequest.FindObjects(session, Template.of(wanted), after, FOUND_PAGE)));
             found.addAll(page.handles());
         } while (!page.isLast());

@@ -53,7 +53,8 @@ public final class KeyEncapsulation {
                                 Operation.ENCAPSULATE,
                                 use,
                                 key -> key.encapsulate(use.mechanism(), use.parameters(), bytes)))
-                        .flatMap(made -> factory.receive(call, session, with(attributes, made), made.secret())))
+                        .flatMap(made ->
+                                factory.receive(call, session, template, with(attributes, made), made.secret())))
                 .flatMap(key ->
                         access.open(call, session, key).map(resolved -> new EncapsulatedKey(key, sent(resolved))));
     }
@@ -90,7 +91,7 @@ public final class KeyEncapsulation {
                                         use,
                                         key -> key.decapsulate(use.mechanism(), use.parameters(), ciphertext, bytes)),
                                 KeyTransport::ofUnwrappingKey))
-                        .flatMap(secret -> factory.receive(call, session, attributes, secret)));
+                        .flatMap(secret -> factory.receive(call, session, template, attributes, secret)));
     }
 
     /** A mechanism that can also unwrap or derive could recover the same key here, so the same rules apply. */

@@ -4,10 +4,12 @@ import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.crypto.CryptoModule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,19 @@ final class KeyIds {
         byte[] id = new byte[BYTES];
         crypto.random(id);
         return Octets.wrap(id);
+    }
+
+    /**
+     * Gives an ID to a secret token key whose template does not mention one. Key pairs get none: programs find the
+     * certificate of a key by its ID, and a certificate that is stored without one would no longer match. The result
+     * shares its material with the draft.
+     */
+    Draft withDefault(Draft draft, Template template) {
+        return draft.isOnToken()
+                        && draft.attributes().objectClass().equals(Optional.of(ObjectClass.SECRET_KEY))
+                        && !template.attributes().has(AttributeType.ID)
+                ? completed(draft, null)
+                : draft;
     }
 
     /**

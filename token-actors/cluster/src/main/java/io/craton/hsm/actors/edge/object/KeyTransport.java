@@ -112,7 +112,7 @@ public final class KeyTransport {
                                                         .flatMap(_ -> usable.unwrap(
                                                                 use.mechanism(), use.parameters(), wrapped))),
                                         KeyTransport::ofUnwrappingKey)
-                                .flatMap(value -> factory.receive(call, session, attributes, value))));
+                                .flatMap(value -> factory.receive(call, session, template, attributes, value))));
     }
 
     /** Returns {@code received} if the grants allow the key of {@code use} to unwrap or decapsulate such a key. */
@@ -173,7 +173,7 @@ public final class KeyTransport {
                 .flatMap(attributes ->
                         announceCopies(call, session, use, sources).map(_ -> attributes))
                 .flatMap(attributes -> derived(call, session, use, others, attributes)
-                        .flatMap(value -> factory.receive(call, session, attributes, value)));
+                        .flatMap(value -> factory.receive(call, session, template, attributes, value)));
     }
 
     /** A key that contains its sources can be a copy of them with other uses. */
@@ -207,8 +207,8 @@ public final class KeyTransport {
                         .map(value -> attributes.toBuilder()
                                 .put(AttributeType.VALUE, value)
                                 .build()))
-                .flatMap(complete ->
-                        factory.receive(call, session, complete, new CheckedKey(Attributes.NONE, Optional.empty())));
+                .flatMap(complete -> factory.receive(
+                        call, session, template, complete, new CheckedKey(Attributes.NONE, Optional.empty())));
     }
 
     /** Closes {@code derived}. */

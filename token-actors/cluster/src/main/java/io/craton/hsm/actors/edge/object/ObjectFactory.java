@@ -72,7 +72,7 @@ public final class ObjectFactory {
                         attributes,
                         () -> imported(call, attributes, template)
                                 .flatMap(this::withCheckValue)
-                                .flatMap(draft -> placeOne(call, session, draft))));
+                                .flatMap(draft -> placeOne(call, session, template, draft))));
     }
 
     public Outcome<List<ObjectHandle>> createAll(Call call, SessionHandle session, List<Template> templates) {
@@ -158,7 +158,8 @@ public final class ObjectFactory {
     }
 
     /** Validates and stores an unwrapped or derived key. Closes {@code value}. */
-    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, KeyMaterial value) {
+    Outcome<ObjectHandle> receive(
+            Call call, SessionHandle session, Template template, Attributes attributes, KeyMaterial value) {
         Pace pace = paceOfImport(attributes);
         try (value) {
             return once(
@@ -168,13 +169,17 @@ public final class ObjectFactory {
                     attributes,
                     () -> dispatcher
                             .onCallerThread(call, pace, () -> custodian.accept(attributes, value))
-                            .flatMap(key -> receive(call, session, attributes, key)));
+                            .flatMap(key -> receive(call, session, template, attributes, key)));
         }
     }
 
     /** Stores several derived secret keys atomically. Closes {@code values}. */
     Outcome<List<ObjectHandle>> receive(
-            Call call, SessionHandle session, List<Attributes> attributes, List<KeyMaterial> values) {
+            Call call,
+            SessionHandle session,
+            Template template,
+            List<Attributes> attributes,
+            List<KeyMaterial> values) {
         List<Draft> drafts = new ArrayList<>();
         try {
             for (int i = 0; i < values.size(); i++) {
@@ -185,7 +190,8 @@ public final class ObjectFactory {
                         .flatMap(key ->
                                 withCheckValue(new Draft(ObjectRules.withFacts(wanted, key.facts()), key.material())));
                 switch (draft) {
-                    case Outcome.Done<Draft>(Draft made) -> drafts.add(made);
+                    case Outcome.Done<Draft>(Draft made) ->
+                        drafts.add(placement.ids().withDefault(made, template));
                     case Outcome.Refused<Draft>(Fault fault) -> {
                         return Outcome.refused(fault);
                     }
@@ -199,14 +205,15 @@ public final class ObjectFactory {
     }
 
     /** Stores an object that has already been imported. Closes {@code key}. */
-    Outcome<ObjectHandle> receive(Call call, SessionHandle session, Attributes attributes, CheckedKey key) {
+    Outcome<ObjectHandle> receive(
+            Call call, SessionHandle session, Template template, Attributes attributes, CheckedKey key) {
         Outcome<Attributes> checked = checked(call, session, attributes);
         if (!checked.isDone()) {
             key.close();
         }
         return checked.flatMap(_ -> draft(attributes, key))
                 .flatMap(this::withCheckValue)
-                .flatMap(complete -> placeOne(call, session, complete));
+                .flatMap(complete -> placeOne(call, session, template, complete));
     }
 
     /** Adds the check value if the object has one and its template does not suppress it. A refusal closes the draft. */
@@ -248,6 +255,7 @@ public final class ObjectFactory {
                         .flatMap(attributes -> placeOne(
                                 call,
                                 session,
+                                changes,
                                 new Draft(attributes, resolved.object().material()))));
     }
 
@@ -290,7 +298,7 @@ public final class ObjectFactory {
                                                 .intValue()))
                         .map(material -> new Draft(attributes, Optional.of(material))))
                 .flatMap(this::withCheckValue)
-                .flatMap(draft -> placeOne(call, session, draft));
+                .flatMap(draft -> placeOne(call, session, template, draft));
     }
 
     /** Derives a key from a password. The caller still owns the password. */
@@ -321,7 +329,7 @@ public final class ObjectFactory {
                                                         .intValue(),
                                                 () -> call.remainingNanos() > 0))
                                 .map(material -> new Draft(attributes, Optional.of(material)))
-                                .flatMap(draft -> placeOne(call, session, draft))));
+                                .flatMap(draft -> placeOne(call, session, template, draft))));
     }
 
     /**
@@ -345,9 +353,11 @@ public final class ObjectFactory {
         });
     }
 
-    private Outcome<ObjectHandle> placeOne(Call call, SessionHandle session, Draft draft) {
+    private Outcome<ObjectHandle> placeOne(Call call, SessionHandle session, Template template, Draft draft) {
         try (draft) {
-            return placement.place(call, session, List.of(draft)).map(List::getFirst);
+            return placement
+                    .place(call, session, List.of(placement.ids().withDefault(draft, template)))
+                    .map(List::getFirst);
         }
     }
 }

@@ -60,7 +60,7 @@ public final class ObjectFinder {
         return registry.session(call, handle).flatMap(session -> {
             if (!template.keyMaterial().isEmpty()) {
                 // A search by key material never matches.
-                return Outcome.done(new FoundObjects(List.of(), true));
+                return Outcome.done(FoundObjects.at(List.of(), true));
             }
             Attributes wanted = template.attributes();
             if (BuiltInObjects.matchesClass(wanted)) {
@@ -71,7 +71,7 @@ public final class ObjectFinder {
             Outcome<List<ObjectHandle>> ofToken =
                     inToken ? inTokens.find(call, session, wanted, after, limit) : Outcome.done(List.of());
             Outcome<FoundObjects> found = ofToken.flatMap(handles -> handles.size() == limit || !inSessions
-                    ? Outcome.done(new FoundObjects(handles, handles.size() < limit))
+                    ? Outcome.done(FoundObjects.at(handles, handles.size() < limit))
                     : findInSessions(call, session, wanted).map(more -> page(handles, more, after, limit)));
             return found.equals(Outcome.refused(Fault.NO_MAJORITY))
                     ? findInReplica(call, session, template.attributes(), after, limit)
@@ -94,7 +94,7 @@ public final class ObjectFinder {
                             slot,
                             entry.getValue().attributes(),
                             () -> GrantChecks.holders(entry.getValue(), objects)))
-                    .map(Map.Entry::getKey);
+                    .map(entry -> position(entry.getKey(), entry.getValue(), objects));
             Stream<ObjectHandle> ofSessions = registry.residencies().sessionsOf(call.application(), slot).stream()
                     .flatMap(owner -> handles(owner.matching(wanted), object -> !object.needsMajority()));
             FoundObjects found =
@@ -103,6 +103,14 @@ public final class ObjectFinder {
                     ? Outcome.refused(Fault.NO_MAJORITY)
                     : Outcome.done(found);
         });
+    }
+
+    /** The replica has no stages, but only the keys of staged and previous versions have a suffix in their labels. */
+    private static ObjectHandle position(ObjectHandle handle, EdgeObject object, Map<ObjectHandle, EdgeObject> all) {
+        return Stream.concat(Stream.of(object.attributes()), GrantChecks.holders(object, all).stream())
+                        .anyMatch(VersionLabels::hasSuffix)
+                ? FoundObjects.ofOtherVersion(handle)
+                : handle;
     }
 
     /** See {@link io.craton.hsm.core.token.TokenKeys#matches}. The replica's keys state their versions. */
@@ -123,7 +131,7 @@ public final class ObjectFinder {
                 .toList();
         int taken = Math.min(rest.size(), limit - page.size());
         page.addAll(rest.subList(0, taken));
-        return new FoundObjects(List.copyOf(page), taken == rest.size());
+        return FoundObjects.at(List.copyOf(page), taken == rest.size());
     }
 
     /** Searches again if a copy stops. {@link SessionRegistry#awaitCommit} ends this at the deadline. */

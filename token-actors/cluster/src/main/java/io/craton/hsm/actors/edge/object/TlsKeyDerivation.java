@@ -105,7 +105,7 @@ public final class TlsKeyDerivation {
                                 Operation.DERIVE,
                                 use,
                                 key -> key.deriveKeyBlock(use.mechanism(), lengths, keyBytes(attributes)))
-                        .flatMap(block -> factory.receive(call, session, attributes, block.keys())
+                        .flatMap(block -> factory.receive(call, session, template, attributes, block.keys())
                                 .map(keys -> new TlsKeys(keys, block.vectors()))));
     }
 

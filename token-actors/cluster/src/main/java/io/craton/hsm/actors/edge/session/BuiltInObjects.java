@@ -115,6 +115,6 @@ public final class BuiltInObjects {
                 .map(NavigableMap.Entry::getKey)
                 .limit(limit + 1L)
                 .toList();
-        return found.size() > limit ? new FoundObjects(found.subList(0, limit), false) : new FoundObjects(found, true);
+        return FoundObjects.at(FoundObjects.page(found, limit), found.size() <= limit);
     }
 }

@@ -144,16 +144,17 @@ public final class GrantChecks {
                         : visible(call, session, all).map(seen -> FoundObjects.page(seen, limit)));
     }
 
-    private Outcome<List<ObjectHandle>> visible(Call call, EdgeSession session, List<ObjectHandle> handles) {
+    private Outcome<List<ObjectHandle>> visible(Call call, EdgeSession session, List<ObjectHandle> positions) {
         List<ObjectHandle> seen = new ArrayList<>();
-        for (ObjectHandle handle : handles) {
+        for (ObjectHandle position : positions) {
+            ObjectHandle handle = FoundObjects.handleAt(position);
             Outcome<Boolean> isSeen =
                     source.read(call, session, handle).flatMap(object -> isVisible(call, session, object));
             if (isSeen instanceof Outcome.Refused<Boolean>(Fault fault) && fault != Fault.OBJECT_HANDLE_INVALID) {
                 return Outcome.refused(fault);
             }
             if (isSeen.equals(Outcome.done(true))) {
-                seen.add(handle);
+                seen.add(position);
             }
         }
         return Outcome.done(seen);
@@ -245,7 +246,8 @@ public final class GrantChecks {
                         : Outcome.refused(Fault.USER_NOT_LOGGED_IN))
                 .flatMap(handles -> handles.size() > MAX_WITH_SAME_NAME
                         ? Outcome.done(false)
-                        : read(call, session, handles).flatMap(others -> areOwn(call, session, others)))
+                        : read(call, session, FoundObjects.at(handles, true).handles())
+                                .flatMap(others -> areOwn(call, session, others)))
                 .flatMap(own -> own ? Outcome.OK : call.access().deny(Denial.NAME_IN_USE, Fault.ACTION_PROHIBITED));
     }
 

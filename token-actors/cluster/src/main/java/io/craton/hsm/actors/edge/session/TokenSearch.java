@@ -34,7 +34,7 @@ public final class TokenSearch {
         this.self = self;
     }
 
-    /** At most {@code limit} matching handles after {@code after}, ordered as in {@link FoundObjects}. */
+    /** The positions of at most {@code limit} matches after {@code after}; see {@link FoundObjects}. */
     Outcome<List<ObjectHandle>> find(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         return inPages(after, limit, (last, size) -> page(call, session, wanted, last, size));
     }
